@@ -34,7 +34,6 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
   };
   /** The thread of module hooks, as Yarn's Plug'n'Play has it, works alone until the program starts. */
   const ofLoader = new Set<Operation>();
-  let order = new ChosenOrder({ ...surroundings, onUnordered, ofLoader }, firstPlan);
 
   resources.onCreate((_resource, { type, traits, operation }) => {
     if (randomJob.test(type)) logLimit('chance', accesses.line);
@@ -55,6 +54,7 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
     return Reflect.apply(exit, self, args);
   });
   accesses.start();
+  let order = new ChosenOrder({ ...surroundings, onUnordered, ofLoader }, firstPlan);
 
   return {
     decide(hasWaited) {

@@ -90,7 +90,9 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   const connectionParts = withCommandOrder(thread, { ...parts, sites, log }, replay, recorded);
   if (recorded === undefined || recorded.turns !== undefined) scheduleCommands(writes, resources, connectionParts);
   if (replay === undefined) watchSocketUses(resources, steps);
-  const restartAwaitingLines = replay === undefined && contract.usesSourceMaps ? logAwaitingLines(resources, sites, log) : undefined;
+  // These lines name the operations of clients for servers, whose order is never chosen.
+  const logsAwaitingLines = replay === undefined && contract.usesSourceMaps && contract.plan.choices === undefined;
+  const restartAwaitingLines = logsAwaitingLines ? logAwaitingLines(resources, sites, log) : undefined;
   holdUserBuffers(internals, resources, () => {
     // The schedules of earlier versions have no steps for such a socket.
     const mayHold = recorded === undefined || recorded.holdsUserBuffers === true;
@@ -131,7 +133,8 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
     accesses && startChoosing({ ...parts, accesses, clocks, sites, resources, log, logLimit, onEndless, afterwards: phases }, choices);
   syncBuiltinESMExports();
 
-  const waitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log) : undefined;
+  const findLine = accesses && ((): string | undefined => (accesses.hasCodeRun ? accesses.line : undefined));
+  const waitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log, findLine) : undefined;
   const poolWait = new PoolWait(operations);
   const loopbackWait = new PoolWait(operations);
   const decide = (hasWaited: boolean): Decision => {

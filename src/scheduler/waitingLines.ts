@@ -36,16 +36,21 @@ class Waiter extends Given {
   }
 }
 
-/** `log` writes the lines if they have changed, and `restart` forgets them for the next run of a warm process. */
-export function watchWaitingLines(sites: Sites, log: ThreadLog): { log(): void; restart(): void } {
+/**
+ * `findLine` gets the line from probes instead of a stack, which is faster.
+ * `log` writes the lines if they have changed, and `restart` forgets them for the next run of a warm process.
+ */
+export function watchWaitingLines(sites: Sites, log: ThreadLog, findLine?: () => string | undefined): { log(): void; restart(): void } {
   const lines = new Map<string, Line>();
   const createLine = (): Line => ({ pending: 0 });
   let stacks = 0;
   let logged = '';
 
+  const findInStack = (): string | undefined => (++stacks > max.stacks ? unknownLine : sites.findUserLine(max.frames, init));
+
   function init(promise: object, awaited: object | undefined): void {
     if (awaited === undefined) return;
-    const name = ++stacks > max.stacks ? unknownLine : sites.findUserLine(max.frames, init);
+    const name = findLine === undefined ? findInStack() : findLine();
     if (name !== undefined) new Waiter(promise, entryOf(lines, name, createLine));
   }
 

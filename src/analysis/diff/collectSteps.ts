@@ -158,7 +158,8 @@ function createStepKeys({ trace, sites }: Run, identities: Identities, threads: 
     },
     addStep({ kind, name, source, sender, messageName }, task, thread, atNs) {
       const isReceive = kind === 'request' || kind === 'response' || kind === 'message';
-      const subject = sender ?? (isReceive || kind === 'output' ? identities.stableText(name) : sites[source]);
+      const ofCode = kind === 'output' ? identities.stableString(name) : sites[source];
+      const subject = sender ?? (isReceive ? identities.stableText(name) : ofCode);
       const label = identities.of(messageName === undefined ? kind : `${kind} ${messageName}`, subject);
       const key = next(isReceive ? scopeOf(thread, atNs) : owners[task] || threads[thread].key, label);
       if (isReceive && (tasks.source[task] === 0 || isListener(trace, task))) owners[task] = key;

@@ -31,13 +31,23 @@ export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Di
   const ofB = outputOf(b);
   if (ofA.length === ofB.length && ofA.every(({ text }, at) => text === ofB[at].text)) return [];
 
-  const inA = linesOf(a, ofA);
-  const inB = linesOf(b, ofB);
-  if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
+  const textsOfA = textsOf(ofA);
+  const textsOfB = textsOf(ofB);
+  if (textsOfA.length === 0 || textsOfB.length === 0) {
+    const isFirst = (_text: string, number: number): boolean => number === 1;
+    return isComplete ? describeOnlyOutput([...linesOf(a, ofA, isFirst), ...linesOf(b, ofB, isFirst)]) : [];
+  }
 
+  const uneven = findUnevenTexts(textsOfA, textsOfB);
+  if (uneven.size === 0) {
+    const first = textsOfA.findIndex((text, at) => text !== textsOfB[at]) + 1;
+    const isFirst = (_text: string, number: number): boolean => number === first;
+    return describeOtherOrder(linesOf(a, ofA, isFirst)[0], linesOf(b, ofB, isFirst)[0]);
+  }
+
+  const inA = linesOf(a, ofA, (text) => uneven.has(text));
+  const inB = linesOf(b, ofB, (text) => uneven.has(text));
   const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;
-  if (unequal.length === 0) return describeOtherOrder(inA, inB);
-
   const byWords = pairBy(({ text }) => withoutIds(text), unequal);
   const bySource = pairBy(({ run, output }) => run.sites[output.source] || run.name, byWords.unpaired);
   const single = isComplete ? bySource.unpaired.map((line): Change => ({ [line.run.name]: line })) : [];
@@ -57,9 +67,43 @@ function outputOf({ trace }: Run): readonly Output[] {
   return printedOutputOf(trace).filter((output) => !isReport(output));
 }
 
-function linesOf(run: Run, outputs: readonly Output[]): readonly Line[] {
+function textsOf(outputs: readonly Output[]): readonly string[] {
+  const texts: string[] = [];
+  for (const { text } of outputs)
+    if (!text.includes('\n')) texts.push(text);
+    else for (const line of text.split('\n')) texts.push(line);
+  return texts;
+}
+
+/** The texts that one run has printed more often than the other. Equal lines at the same distance from the start or the end are not counted. */
+function findUnevenTexts(ofA: readonly string[], ofB: readonly string[]): ReadonlySet<string> {
+  let endOfA = ofA.length;
+  let endOfB = ofB.length;
+  while (endOfA > 0 && endOfB > 0 && ofA[endOfA - 1] === ofB[endOfB - 1]) {
+    endOfA--;
+    endOfB--;
+  }
+  const surplus = new Map<string, number>();
+  const count = (text: string, change: number): void => {
+    const sum = (surplus.get(text) ?? 0) + change;
+    if (sum === 0) surplus.delete(text);
+    else surplus.set(text, sum);
+  };
+  for (let at = 0; at < Math.max(endOfA, endOfB); at++) {
+    if (at < endOfA && at < endOfB && ofA[at] === ofB[at]) continue;
+    if (at < endOfA) count(ofA[at], 1);
+    if (at < endOfB) count(ofB[at], -1);
+  }
+  return new Set(surplus.keys());
+}
+
+/** A run can print millions of lines, so only the wanted ones become objects. */
+function linesOf(run: Run, outputs: readonly Output[], isWanted: (text: string, number: number) => boolean): readonly Line[] {
   const lines: Line[] = [];
-  for (const output of outputs) for (const text of output.text.split('\n')) lines.push({ text, output, run, number: lines.length + 1 });
+  let number = 0;
+  for (const output of outputs)
+    for (const text of output.text.includes('\n') ? output.text.split('\n') : [output.text])
+      if (isWanted(text, ++number)) lines.push({ text, output, run, number });
   return lines;
 }
 
@@ -98,10 +142,8 @@ function describeOnlyOutput(lines: readonly Line[]): readonly Difference[] {
   return [differenceOf({ [run.name]: lines[0] }, message, 1)];
 }
 
-function describeOtherOrder(inA: readonly Line[], inB: readonly Line[]): readonly Difference[] {
-  const A = inA.find(({ text }, at) => text !== inB[at].text);
-  if (A === undefined) return [];
-  const B = inB[A.number - 1];
+function describeOtherOrder(A: Line | undefined, B: Line | undefined): readonly Difference[] {
+  if (A === undefined || B === undefined) return [];
   const values = [{ count: A.number }, A.text, B.text];
   return [
     differenceOf({ A, B }, translatableText('The same lines came in another order: line {0} is "{1}" in A, and "{2}" in B.', ...values), 1),

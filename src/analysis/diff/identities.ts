@@ -12,13 +12,18 @@ export class Identities {
   readonly #firsts = new PairTable();
   /** By number: that of the next occurrence; 0 if it has none yet. */
   readonly #nexts = new IntegerColumn(1);
-  /** By the texts of one run: whether the other run has them too. */
-  readonly #isCommon = new Map<string, boolean>();
+  /** The texts that only one run has. */
+  readonly #unshared = new Set<string>();
+  readonly #stringsOfA: readonly string[];
+  #textsOfA: ReadonlySet<string> | undefined;
 
+  /** Each text of a trace is in its table once. Similar runs have most texts in the same order, so few are in the set at a time. */
   constructor(a: Trace, b: Trace) {
-    const [fewer, more] = a.strings.length < b.strings.length ? [a.strings, b.strings] : [b.strings, a.strings];
-    for (const text of fewer) this.#isCommon.set(text, false);
-    for (const text of more) if (this.#isCommon.has(text)) this.#isCommon.set(text, true);
+    this.#stringsOfA = a.strings;
+    for (let at = 0; at < Math.max(a.strings.length, b.strings.length); at++) {
+      if (a.strings[at] === b.strings[at]) continue;
+      for (const text of [a.strings[at], b.strings[at]]) if (text !== undefined && !this.#unshared.delete(text)) this.#unshared.add(text);
+    }
   }
 
   /** All numbers so far are smaller. */
@@ -39,7 +44,15 @@ export class Identities {
 
   /** A text that both runs contain stays as it is, so that `GET /item/1` differs from `GET /item/2`. */
   stableText(text: string): string {
-    return this.#isCommon.get(text) ? text : withoutIds(text);
+    const stable = withoutIds(text);
+    if (stable === text || this.#unshared.has(text)) return stable;
+    this.#textsOfA ??= new Set(this.#stringsOfA);
+    return this.#textsOfA.has(text) ? text : stable;
+  }
+
+  /** As {@link stableText}, but faster, for a text from the table of a trace. */
+  stableString(text: string): string {
+    return this.#unshared.has(text) ? withoutIds(text) : text;
   }
 
   /** Returns a function for one run that identifies the next occurrence of `label` within `owner`. */

@@ -6,6 +6,8 @@ import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { runWithinHeap } from '../withinHeap.ts';
 import { stepsSvg } from '../../interchange/stepsSvg.ts';
 import type { ChosenRows } from '../../layout/rows/ownRows.ts';
 import { defaultRowOptions } from '../../layout/rows.ts';
@@ -52,6 +54,8 @@ read, wrote or locked, or else how it ended.
 
 /** As many as a small run can have. */
 const maxColumns = 32;
+/** Generous, because V8's limit includes the room for new objects, which can be most of a small heap. */
+const maxBytesOfRecord = 10_000;
 
 export const stepsSubcommand: Subcommand = {
   help,
@@ -63,17 +67,23 @@ export const stepsSubcommand: Subcommand = {
       throw new UsageError("--finding can't be used with --from or --to");
     const range = parseTimeRange(parsed);
     const finding = readCount(parsed, 'finding');
-    const trace = load(traceArgument(parsed.positionals), range);
-    const subject = finding === null ? null : subjectOfFinding(trace, findingAt(trace, finding));
-    const index = new TraceIndex(flags.has('svg') ? traceToShare(trace, parsed, ['values', 'arguments']) : trace);
-    const scope = { ...wholeScope(trace), ...range };
-    const showsAllSteps = flags.has('json') || flags.has('all');
-    const ofFinding = subject && involvedRows(index, subject, { showsAllSteps });
-    if (!flags.has('json')) return printPicture(index, ofFinding ?? swimLaneRows(index, scope), parsed);
-    const { steps = [] } = ofFinding ?? laneContentOf(index, scope, Infinity);
-    process.stdout.write(`${printableJson({ version: 1, steps: steps.map((step) => exportedStep(index, step)) })}\n`);
+    const path = traceArgument(parsed.positionals);
+    const maxBytes = Math.min(countRecords(readRecordedRun(path)), maxLoadedRecords) * maxBytesOfRecord;
+    runWithinHeap('steps', maxBytes, 'choose a shorter time with --from and --to', () => printSteps(load(path, range), range, finding, parsed));
   },
 };
+
+function printSteps(trace: Trace, range: TimeRange, finding: number | null, parsed: ParsedOptions): void {
+  const { flags } = parsed;
+  const subject = finding === null ? null : subjectOfFinding(trace, findingAt(trace, finding));
+  const index = new TraceIndex(flags.has('svg') ? traceToShare(trace, parsed, ['values', 'arguments']) : trace);
+  const scope = { ...wholeScope(trace), ...range };
+  const showsAllSteps = flags.has('json') || flags.has('all');
+  const ofFinding = subject && involvedRows(index, subject, { showsAllSteps });
+  if (!flags.has('json')) return printPicture(index, ofFinding ?? swimLaneRows(index, scope), parsed);
+  const { steps = [] } = ofFinding ?? laneContentOf(index, scope, Infinity);
+  process.stdout.write(`${printableJson({ version: 1, steps: steps.map((step) => exportedStep(index, step)) })}\n`);
+}
 
 function load(path: string, range: TimeRange): Trace {
   const { trace, damage } = loadTrace(path, (run) =>

@@ -202,7 +202,7 @@ export class ScheduledCommand {
     let hasFailedEarly = false;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     // The tracer has a cache of its own.
-    const sharesCode = trace === undefined && !isChosen && debuggedThread === null;
+    const sharesCode = trace === undefined && debuggedThread === null;
     const compileCache = sharesCode ? join(this.#slots.folder, 'compiled') : undefined;
     const isResumed = this.#runners.get(slot)?.isPaused;
     const hasKeptRunner = isResumed && !keepsProgram;
@@ -303,7 +303,7 @@ export class ScheduledCommand {
   #tracedLine(request: CommandRequest, folder: string): CommandLine {
     const [file, args, environment] = commandLine(request);
     const { command, cwd } = this.#request;
-    const options = { ...request, ...trackingAccesses, level: 'full', variablesIn: [], original: { command, cwd } } as const;
+    const options = { ...request, ...trackingAccesses, level: 'full', variablesIn: [], startPaused: true, original: { command, cwd } } as const;
     const { contract } = reportAsUnwritable(folder, () => {
       removeOwn(folder);
       createFolders(folder);

@@ -48,17 +48,27 @@ export interface Footprint extends Uses {
   readonly arrival?: Arrival;
 }
 
-/** @param sharedOwners - if the locations are from two runs, the number of owners that these had met when they parted */
+const indexes = new WeakMap<readonly Location[], ReadonlyMap<Location[0], readonly Location[]>>();
+
+/** `others` must not change afterwards. @param sharedOwners - if the lists are from two runs, the number of owners met when these parted */
 export function haveOverlap(some: readonly Location[], others: readonly Location[], sharedOwners: number = Infinity): boolean {
-  return some.some((one) => others.some((other) => mayBeSame(one, other, sharedOwners)));
+  if (!indexes.has(others))
+    indexes.set(
+      others,
+      Map.groupBy(others, (location) => location[0]),
+    );
+  const byOwner = indexes.get(others)!;
+  const isNumberedApart = (owner: Location[0]): boolean => typeof owner === 'number' && Math.abs(owner) > sharedOwners;
+  return some.some((one) => {
+    if (!isNumberedApart(one[0])) return byOwner.get(one[0])?.some((other) => mayHaveSameKey(one, other)) === true;
+    // Each run has numbered these by itself. They can be one object only if it is older than the parting.
+    const mayBeOld = (location: Location): boolean => isNumberedApart(location[0]) && Number(location[0]) < 0;
+    return mayBeOld(one) && others.some((other) => mayBeOld(other) && mayHaveSameKey(one, other));
+  });
 }
 
-function mayBeSame([owner, key]: Location, [otherOwner, otherKey]: Location, sharedOwners: number): boolean {
-  if (key !== otherKey && key !== wholeOwner && otherKey !== wholeOwner) return false;
-  if (typeof owner === 'string' || typeof otherOwner === 'string') return owner === otherOwner;
-  if (Math.abs(owner) <= sharedOwners || Math.abs(otherOwner) <= sharedOwners) return owner === otherOwner;
-  // Each run has numbered these by itself. They can be one object only if it is older than the parting.
-  return owner < 0 && otherOwner < 0;
+function mayHaveSameKey(one: Location, other: Location): boolean {
+  return one[1] === other[1] || one[1] === wholeOwner || other[1] === wholeOwner;
 }
 
 export interface Choice {

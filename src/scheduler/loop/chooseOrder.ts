@@ -48,8 +48,8 @@ export class ChosenOrder implements Order {
   readonly #loops: PollingLoops;
   /** `isOrdered`: whether immediates were queued before it. `others`: the keys of all callbacks that were pending then. */
   #running: { readonly chosen: Candidate; readonly isOrdered: boolean; readonly others: ReadonlySet<string> } | undefined;
-  /** The number of operations before the continuation of a join has started in the running step. */
-  #operationsBeforeContinuation = 0;
+  /** If the running step has started the continuation of a join: the number of operations by then, and the callbacks that were pending. */
+  #beforeContinuation: { readonly operations: number; readonly keys: readonly string[] } | undefined;
   /** The phase of the last callback, with the operations that were pending at its start. */
   #phase: { readonly kind: StepKind; readonly operations: ReadonlySet<Operation> } | undefined;
 
@@ -58,7 +58,8 @@ export class ChosenOrder implements Order {
     this.#plan = plan;
     this.#loops = new PollingLoops(parts.accesses.run.footprints);
     parts.accesses.run.joins.onContinuation = () => {
-      this.#operationsBeforeContinuation = parts.operations.count;
+      const others = this.#listCandidates().filter(({ operation }) => !operation.site.isBackground);
+      this.#beforeContinuation = { operations: parts.operations.count, keys: others.map(({ key }) => key) };
     };
     parts.timers.keepPending();
     parts.log.write(['choosing']);
@@ -84,6 +85,7 @@ export class ChosenOrder implements Order {
     if (!isFileEffect(chosen.kind) && (!hasImmediates || chosen.kind !== this.#phase?.kind))
       this.#phase = { kind: chosen.kind, operations: new Set(own.map(({ operation }) => operation)) };
     this.#running = { chosen, isOrdered: hasImmediates, others: new Set(own.map(({ key }) => key)) };
+    this.#beforeContinuation = undefined;
     this.#parts.accesses.startStep(chosen.operation, chosen.kind);
     return this.#run(chosen);
   }
@@ -142,11 +144,14 @@ export class ChosenOrder implements Order {
     const { key, kind, operation } = running.chosen;
     const started = own.filter((each) => !running.others.has(each.key));
     const next = started.length === 1 ? started[0]!.key : undefined;
-    this.#loops.addStep(key, `${kind} ${operation.site.key}`, values.trace, next, new Set(own.map((each) => each.key)));
+    const pending = new Set(own.map((each) => each.key));
+    this.#loops.addStep(key, `${kind} ${operation.site.key}`, values.trace, next, pending);
     // What may follow an immediate depends on the phase, and so on the order of all steps.
     const queuesImmediates = own.some((each) => each.kind === 'immediate' && this.#loops.restraintOf(each.key) !== 'idle');
     const isOrdered = running.isOrdered || queuesImmediates;
-    const join = joins.endStep(isOrdered);
+    // A timer that the continuation has cleared could have fired if another arrival were last.
+    const hasCleared = this.#beforeContinuation?.keys.some((each) => !pending.has(each)) === true;
+    const join = joins.endStep(isOrdered || hasCleared);
     if (isOrdered) footprints.accessAll();
     const footprint = join === undefined ? footprints.current() : this.#withArrival(join, started);
     log.write(['footprint', isFileEffect(kind) ? { ...footprint, extent: 'files' } : footprint]);
@@ -155,7 +160,7 @@ export class ChosenOrder implements Order {
   #withArrival(join: number, started: readonly Candidate[]): Footprint {
     const { footprints } = this.#parts.accesses.run;
     const { own, continuation } = footprints.parts();
-    const ofContinuation = started.filter(({ operation }) => operation.serial >= this.#operationsBeforeContinuation);
+    const ofContinuation = started.filter(({ operation }) => operation.serial >= (this.#beforeContinuation?.operations ?? Infinity));
     const parts = continuation && { own, continuation, started: ofContinuation.map(({ name }) => name) };
     return { ...footprints.current(), arrival: { join, ...(parts && { parts }) } };
   }

@@ -7,6 +7,8 @@ interface Remembered {
   /** How a program gets there, such as `Array.prototype`. */
   readonly name: string;
   readonly parts: readonly unknown[];
+  /** Set for a function with only a name and a length. Most objects are such, and counting their keys is many times faster. */
+  readonly keyCount: number | undefined;
 }
 
 /** What each property adds to the parts of an object, after its prototype and its extensibility. */
@@ -20,23 +22,25 @@ export class BuiltInState {
   readonly #globalKeys: ReadonlySet<PropertyKey>;
 
   /** @param ignoredKeys - by object: the fields that change by themselves, or that the caller restores */
-  constructor(ignoredKeys: ReadonlyMap<object, readonly PropertyKey[]>) {
+  constructor(roots: Readonly<Record<string, object>>, ignoredKeys: ReadonlyMap<object, readonly PropertyKey[]>) {
     this.#ignoredKeys = ignoredKeys;
     // A lazy global is loaded when it is looked at, and can add further ones.
     this.#partsOf(globalThis);
     this.#globalKeys = new Set(ownKeys(globalThis));
-    this.add(globalThis, 'globalThis');
+    this.add({ globalThis, ...roots });
   }
 
-  /** Call it before the program gets the object. */
-  add(root: object, rootName: string): void {
-    const open = [{ object: root, name: rootName }];
+  /** Call it before the program gets the objects. Each part is named by the shortest way to it. */
+  add(roots: Readonly<Record<string, object>>): void {
+    const open = Object.entries(roots).map(([name, object]) => ({ object, name }));
     for (const { object, name } of open) {
       if (this.#objects.has(object) || (types.isProxy(object) && typeof object !== 'function')) continue;
       // The first reading can replace a lazy accessor with its value.
       this.#partsOf(object);
       const parts = this.#partsOf(object);
-      this.#objects.set(object, { name, parts });
+      const keys = ownKeys(object);
+      const isPlain = typeof object === 'function' && keys.every((key) => key === 'name' || key === 'length');
+      this.#objects.set(object, { name, parts, keyCount: isPlain ? keys.length : undefined });
       for (const [at, part] of parts.entries())
         if (Object(part) === part && !this.#objects.has(part as object))
           open.push({ object: part as object, name: nameAt(name, parts, at) });
@@ -46,7 +50,8 @@ export class BuiltInState {
   /** Removes the globals that the run has added. Returns the name of something that is still different, if there is any. */
   restore(): string | undefined {
     for (const key of this.#keysOf(globalThis)) if (!this.#globalKeys.has(key)) deleteProperty(globalThis, key);
-    for (const [object, { name, parts }] of this.#objects) {
+    for (const [object, { name, parts, keyCount }] of this.#objects) {
+      if (keyCount !== undefined && ownKeys(object).length === keyCount && getPrototypeOf(object) === parts[0]) continue;
       const now = this.#partsOf(object);
       const length = now.length > parts.length ? now.length : parts.length;
       for (let at = 0; at < length; at++) if (!is(now[at], parts[at])) return nameAt(name, now.length < parts.length ? parts : now, at);

@@ -3,7 +3,6 @@
 import Module from 'node:module';
 import { basename } from 'node:path';
 import { PerformanceObserver, performance } from 'node:perf_hooks';
-import timers from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { withoutPreload } from '../../model/contract/nodeOptions.ts';
 import type { Obstacle } from '../../model/schedule/keptRunner.ts';
@@ -51,7 +50,7 @@ export class Leftovers {
     this.modules = new ProgramModules(internals, (name, exports) => {
       if (!resettableModules.has(name)) return this.#noteObstacle(['feature', `node:${name}`]);
       this.#builtIns.set(name, exports);
-      this.#remembered?.state.add(exports, name);
+      this.#remembered?.state.add({ [name]: exports });
     });
     watchHiddenState(internals, (obstacle) => this.#noteObstacle(obstacle));
   }
@@ -68,6 +67,7 @@ export class Leftovers {
   /** To be called when all built-ins are patched. Only the first call counts. */
   remember(): void {
     if (this.isRemembered) return;
+    const timers = process.getBuiltinModule('node:timers/promises');
     const streams = [process.stdout, process.stderr];
     const ignoredKeys = new Map<object, readonly PropertyKey[]>([
       [process, ['env', 'mainModule', 'moduleLoadList', 'exitCode', '_events', '_eventsCount']],
@@ -79,9 +79,7 @@ export class Leftovers {
     ]);
     // Looking at a lazy global loads its modules.
     this.#isWatching = false;
-    const state = new BuiltInState(ignoredKeys);
-    for (const [name, root] of Object.entries({ Module, ...Object.fromEntries(this.#builtIns), ...this.#unnamedRoots }))
-      state.add(root, name);
+    const state = new BuiltInState({ Module, ...Object.fromEntries(this.#builtIns), ...this.#unnamedRoots }, ignoredKeys);
     this.#remembered = { state, descriptors: this.#listDescriptors() };
     this.#isWatching = true;
   }

@@ -96,11 +96,9 @@ it.each(Array.from({ length: byEffort(2, 60) }, (_, number) => number))(
       );
       await search.explore();
       const full = new Set(await outputsOfAllOrders(choose));
-      expect(new Set(search.runs.map(({ output }) => output)), main).toEqual(full);
-      expect(
-        search.runs.filter(({ ended }) => ended !== 0),
-        main,
-      ).toEqual([]);
+      const outcomes = search.outcomes.list();
+      expect(new Set(outcomes.map(({ run }) => run.output)), main).toEqual(full);
+      expect(new Set(outcomes.map(({ ending }) => ending)), main).toEqual(new Set(['passed']));
       expect(search.doubts).toEqual([]);
       for (let count = 0; count < byEffort(2, 5); count++)
         expect(full, main).toContain(execFileSync(process.execPath, ['main.mjs'], { cwd, encoding: 'utf8' }));
