@@ -30,5 +30,6 @@ export function doubtLines(doubts: readonly TranslatableText[]): Paragraph {
 
 /** `problem`: the file and the reason. */
 export function unsavedLine(problem: string): Line {
-  return { text: t('The files of this search were not all saved ({0}). Choose another folder with --out.', problem), emphasis: 'bad' };
+  const editorText = t('The files of this search were not all saved ({0}).', problem);
+  return { text: `${editorText} Choose another folder with --out.`, editorText, emphasis: 'bad' };
 }

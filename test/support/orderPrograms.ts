@@ -79,7 +79,11 @@ export function generateProgram(seed: number): OrderProgram {
     ]);
   const folder = (): string => pick(["'c'", "'c'", "'c/d'", "'e'"]);
   const waits: Readonly<Record<string, () => readonly string[]>> = {
-    locks: () => [0, 1].map((at) => `await locks[${at}].take(); await sleep(); ${pick([statement(), `await locks[${1 - at}].take(); locks[${1 - at}].give();`])} locks[${at}].give();`),
+    locks: () =>
+      [0, 1].map(
+        (at) =>
+          `await locks[${at}].take(); await sleep(); ${pick([statement(), `await locks[${1 - at}].take(); locks[${1 - at}].give();`])} locks[${at}].give();`,
+      ),
     queue: () => [`await sleep(); put(${read()} + ${pick([1, 2])});`, 'await sleep(); seen.push(await take());'],
     polling: () => [
       `while (${read()} === 0) await sleep(${pollMs++});`,
@@ -93,7 +97,20 @@ export function generateProgram(seed: number): OrderProgram {
   };
   const step = (): string => `${pick(['await sleep();', ...(waits[theme]?.() ?? [])])} ${statement()}`;
 
-  const sizes = theme === 'folders' ? pick([[1, 1], [1, 2], [1, 1, 1]]) : pick([[1, 1, 1], [2, 2], [1, 1, 2], [1, 1, 1, 1], [1, 2]]);
+  const sizes =
+    theme === 'folders'
+      ? pick([
+          [1, 1],
+          [1, 2],
+          [1, 1, 1],
+        ])
+      : pick([
+          [1, 1, 1],
+          [2, 2],
+          [1, 1, 2],
+          [1, 1, 1, 1],
+          [1, 2],
+        ]);
   const tasks = sizes.map((size) => `(async (seen) => { ${Array.from({ length: size }, step).join(' ')} return seen; })([])`);
   const joined = tasks.splice(0, pick([2, 2, tasks.length]));
   const body = `${declarations}
@@ -107,7 +124,8 @@ ${pick(['Promise.all', 'Promise.all', 'Promise.race'])}([main([]),\n${tasks.join
 if (typeof startOrder === 'function') startOrder();`;
 
   const modules = ['fs', 'events', 'counter'];
-  if (random() < 0.5) return { name: 'main.cjs', source: `${modules.map((name) => `const ${name} = require('${name}');`).join('\n')}\n${body}` };
+  if (random() < 0.5)
+    return { name: 'main.cjs', source: `${modules.map((name) => `const ${name} = require('${name}');`).join('\n')}\n${body}` };
   return { name: 'main.mjs', source: `${modules.map((name) => `import ${name} from '${name}';`).join('\n')}\n${body}` };
 }
 
@@ -136,7 +154,8 @@ export function findPlainOutcomes(folder: string, { name }: OrderProgram, maxOrd
     const ending = status === 0 ? 'ends' : failure;
     outcomes.add(`${stdout.trim()}: ${isLivelock ? 'livelock' : ending}`);
     const taken = options.map((_, at) => order[at] ?? 0);
-    for (let at = order.length; at < options.length; at++) for (let other = 1; other < options[at]; other++) open.push([...taken.slice(0, at), other]);
+    for (let at = order.length; at < options.length; at++)
+      for (let other = 1; other < options[at]; other++) open.push([...taken.slice(0, at), other]);
   }
   return [...outcomes].sort();
 }

@@ -21,7 +21,7 @@ export function withConformanceProgram<Result>(
 }
 
 export async function withScheduledCommand<Result>(
-  request: { readonly command: readonly string[]; readonly cwd: string; readonly scheduler?: string },
+  request: { readonly command: readonly string[]; readonly cwd: string; readonly scheduler?: string; readonly isInPlace?: boolean },
   use: (command: ScheduledCommand) => Promise<Result>,
 ): Promise<Result> {
   const command = new ScheduledCommand({

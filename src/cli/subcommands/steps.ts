@@ -7,7 +7,6 @@ import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { runWithinHeap } from '../withinHeap.ts';
 import { stepsSvg } from '../../interchange/stepsSvg.ts';
 import type { ChosenRows } from '../../layout/rows/ownRows.ts';
 import { defaultRowOptions } from '../../layout/rows.ts';
@@ -33,6 +32,7 @@ import type { Subcommand } from '../subcommand.ts';
 import { printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { printNotice, warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
+import { runWithinHeap } from '../withinHeap.ts';
 
 const help = `Usage: trace-concurrency steps [TRACE] [options]
 
@@ -69,7 +69,9 @@ export const stepsSubcommand: Subcommand = {
     const finding = readCount(parsed, 'finding');
     const path = traceArgument(parsed.positionals);
     const maxBytes = Math.min(countRecords(readRecordedRun(path)), maxLoadedRecords) * maxBytesOfRecord;
-    runWithinHeap('steps', maxBytes, 'choose a shorter time with --from and --to', () => printSteps(load(path, range), range, finding, parsed));
+    runWithinHeap('steps', maxBytes, 'choose a shorter time with --from and --to', () =>
+      printSteps(load(path, range), range, finding, parsed),
+    );
   },
 };
 

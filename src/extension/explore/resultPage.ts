@@ -2,7 +2,7 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import type { ExplorationReport } from '../../model/schedule/report.ts';
-import type { Line, Paragraph } from '../../report/reportLines.ts';
+import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { reword, t } from '../../text/translate.ts';
 
 export interface Link {
@@ -44,8 +44,9 @@ ${parts.join('\n')}
 </html>`;
 }
 
-/** Adds a note after the verdict if the failure has no trace: its recording was canceled, or that run had another outcome. */
+/** Adds a note after the verdict if a file was not saved, or if the failure has no trace: its recording was canceled, or that run had another outcome. */
 export function noteMissingTimeline(paragraphs: readonly Paragraph[], report: ExplorationReport): readonly Paragraph[] {
+  if (report.unsaved !== undefined) return paragraphs.toSpliced(1, 0, [unsavedLine(report.unsaved)]);
   if (report.kind !== 'failure' || report.failure.timelines !== null) return paragraphs;
   return paragraphs.toSpliced(1, 0, [{ text: t('This failure has no timeline. Any timeline that is open shows another run.') }]);
 }

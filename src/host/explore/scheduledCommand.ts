@@ -303,7 +303,14 @@ export class ScheduledCommand {
   #tracedLine(request: CommandRequest, folder: string): CommandLine {
     const [file, args, environment] = commandLine(request);
     const { command, cwd } = this.#request;
-    const options = { ...request, ...trackingAccesses, level: 'full', variablesIn: [], startPaused: true, original: { command, cwd } } as const;
+    const options = {
+      ...request,
+      ...trackingAccesses,
+      level: 'full',
+      variablesIn: [],
+      startPaused: true,
+      original: { command, cwd },
+    } as const;
     const { contract } = reportAsUnwritable(folder, () => {
       removeOwn(folder);
       createFolders(folder);

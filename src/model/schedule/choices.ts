@@ -36,7 +36,7 @@ export interface Uses {
  * also runs the **continuation**: all that follows from the result of the join. A step has an `Arrival` only if it runs nothing else
  * afterwards, so that the continuation is the same whichever arrival is last.
  */
-export interface Arrival {
+interface Arrival {
   /** The owner that is the promise of the join. */
   readonly join: number;
   /** Only for the last arrival. `started`: the callbacks that the continuation has made pending. */

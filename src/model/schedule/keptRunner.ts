@@ -24,11 +24,13 @@ export const resumeSignal = 'SIGUSR2';
 /** Why a process of the program can't serve another run, with the name of what is in the way. */
 export type Obstacle = readonly [kind: ObstacleKind, name: string];
 
-type ObstacleKind = 'addon' | 'feature' | 'change' | 'openFile' | 'option' | 'warning' | 'otherResult';
+type ObstacleKind = 'addon' | 'feature' | 'resource' | 'otherThread' | 'change' | 'openFile' | 'option' | 'warning' | 'otherResult';
 
 const obstacleClauses: Readonly<Record<ObstacleKind, (name: string) => TranslatableText>> = {
   addon: (name) => translatableText('the program loads the native addon {0}', name),
   feature: (name) => translatableText('the program uses {0}, whose state can’t be reset', name),
+  resource: (name) => translatableText('the program creates an async resource of the type {0}', name),
+  otherThread: () => translatableText('the program waits for another thread or for native code'),
   change: (name) => translatableText('the program changes {0}', name),
   openFile: () => translatableText('the program leaves a file open'),
   option: (name) => translatableText('Node.js has the option {0}', name),

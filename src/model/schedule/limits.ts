@@ -21,6 +21,7 @@ import { maxCountedPasses } from './choices.ts';
  * - `unreferenced`: with `--all`, a callback of this API was pending that does not keep the process running.
  * - `lastMatch`: with `--all`, this line has read `RegExp.$1` or the like, which the scheduler's own code changes.
  * - `countingLoop`: with `--all`, the loop at this line polls and counts, and had to let other callbacks go first.
+ * - `endingLoop`: with `--all`, the loop at this line was made to wait as one that polls, but it has moved on by itself.
  * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
  */
 export type LimitKind =
@@ -43,6 +44,7 @@ export type LimitKind =
   | 'clock'
   | 'lastMatch'
   | 'countingLoop'
+  | 'endingLoop'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
@@ -167,6 +169,8 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
       { count: maxCountedPasses },
       names,
     ),
+  endingLoop: (names) =>
+    translatableText('A loop seemed to poll, but then it moved on by itself, so not all orders of its passes were tried: {0}.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

@@ -47,7 +47,9 @@ export function followCallbacks(current: () => RunParts, onSharedBuffer: () => v
       const { heap, joins } = current();
       const parent = parents.get(promise);
       if (joins.startJob(promise, parent)) return start([]);
-      start([...new Set([...(setUpWith.get(promise) ?? []), ...(parent ? heap.contentsOf(parent) : [])])]);
+      // The only job of a promise without a parent calls `then` of what it was resolved with.
+      if (parent === undefined) return start(heap.contentsOf(promise));
+      start([...new Set([...(setUpWith.get(promise) ?? []), ...heap.contentsOf(parent)])]);
     },
   });
 

@@ -63,6 +63,10 @@ export class Footprints {
     return this.#numbers.get(owner)!;
   }
 
+  findNumber(value: unknown): number | undefined {
+    return this.#numbers.get(value as object);
+  }
+
   birthOf(owner: object): number {
     return this.#births.get(owner) ?? 0;
   }

@@ -27,6 +27,8 @@ export interface Scope {
 }
 
 export class Frame {
+  /** The step in which it has started. */
+  readonly firstStep: number;
   /** The step in which it has last run. */
   step: number;
   /** What the running statement has done to objects. If that statement goes on after an `await`, it does all of it again. */
@@ -44,6 +46,7 @@ export class Frame {
   readonly #calls = new Map<number, Call>();
 
   constructor(step: number, startedBy: Call | undefined, handedToCaller: readonly unknown[]) {
+    this.firstStep = step;
     this.step = step;
     this.startedBy = startedBy;
     this.handedToCaller = handedToCaller;

@@ -170,7 +170,7 @@ function isExotic(object: object): boolean {
 }
 
 /** As `list.values()`, or the result of its `map`. */
-function isNativeIterator(object: object): boolean {
+export function isNativeIterator(object: object): boolean {
   const prototype: object | null = Object.getPrototypeOf(object);
   if (prototype === null || types.isProxy(prototype)) return false;
   const tag: unknown = Reflect.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
@@ -183,7 +183,7 @@ function inheritsFromProxy(object: object): boolean {
 }
 
 /** All that code without probes can see and change in the object itself. */
-function stateOf(object: object): readonly unknown[] {
+export function stateOf(object: object): readonly unknown[] {
   const state: unknown[] = [Object.getPrototypeOf(object), Object.isExtensible(object)];
   const isError = types.isNativeError(object);
   for (const key of Reflect.ownKeys(object)) {

@@ -17,8 +17,8 @@ export type Platform = ReadonlyMap<unknown, Effect>;
 const obscureGlobals: ReadonlySet<string> = new Set(
   'eval Function globalThis console WebAssembly Proxy WeakMap WeakSet WeakRef FinalizationRegistry SharedArrayBuffer Atomics'.split(' '),
 );
-/** Streams and watchers go on working by themselves, and so can the functions that these make. */
-const obscureExports = /^(?:create\w+Stream|watch\w*|\w*Stream|Utf8Stream|callbackify|deprecate|debuglog|debug|glob)$/;
+/** Streams, watchers and `Array.fromAsync` go on working by themselves, and so can the functions that these make. */
+const obscureExports = /^(?:create\w+Stream|watch\w*|\w*Stream|Utf8Stream|callbackify|deprecate|debuglog|debug|glob|fromAsync)$/;
 
 const fresh = runInNewContext('({ names: Object.getOwnPropertyNames(globalThis), toString: Function.prototype.toString })') as {
   readonly names: readonly string[];

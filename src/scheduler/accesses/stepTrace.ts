@@ -1,9 +1,11 @@
 // What the probes have shown during one step, so that two passes of a loop can be compared.
 
 import { basename } from 'node:path';
+import { types } from 'node:util';
 import type { ProbedFunction } from '../../model/facts/consumers.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import type { Frame } from './frames.ts';
+import { isNativeIterator, stateOf } from './heap.ts';
 
 export interface TraceEntry {
   readonly within: ProbedFunction;
@@ -41,4 +43,24 @@ export function lineOfLoop(entries: readonly TraceEntry[]): string {
   const ofUser = entries.filter(({ within }) => !isInPackage(within.file));
   const { within, spot } = ofUser.findLast(({ isTested }) => isTested) ?? ofUser.at(-1) ?? entries.at(-1)!;
   return `${basename(within.file)}:${within.spots[spot]!.line}`;
+}
+
+/** Deeper objects count as different. */
+const maxDepth = 4;
+
+/** Whether a pass has got the same from a value as the pass before. `isOwn`: whether one of the two passes has created an object. */
+export function areAlike(value: unknown, earlier: unknown, isOwn: (object: object) => boolean, depth: number = 0): boolean {
+  if (Object.is(value, earlier)) return true;
+  if (Object(value) !== value || Object(earlier) !== earlier || depth === maxDepth) return false;
+  const object = value as object;
+  if (types.isProxy(object) || types.isProxy(earlier) || isNativeIterator(object) || (depth === 0 && !isOwn(object))) return false;
+  // The probes show what these lead to when they are used.
+  if (typeof object === 'function' || types.isPromise(object) || types.isGeneratorObject(object) || isTimer(object)) return isOwn(object);
+  const state = stateOf(object);
+  const earlierState = stateOf(earlier as object);
+  return state.length === earlierState.length && state.every((part, at) => areAlike(part, earlierState[at], isOwn, depth + 1));
+}
+
+function isTimer(object: object): boolean {
+  return Object.hasOwn(object, '_idleNext');
 }

@@ -99,7 +99,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     if (spot.use === 'yielded') this.handed = [value, frame.iterated];
     const isRandom = this.#chance.noteValue({ spot, frame, value, variable });
     if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
-    if (spot.role === 'item') this.trace.noteProgress(this.#footprints.birthOf(this.#scopes.get(id)!));
+    if (spot.role === 'item') this.trace.noteProgress(frame.firstStep);
   }
 
   missed({ file, spots }: ProbedFunction, index: number): void {

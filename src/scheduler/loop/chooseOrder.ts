@@ -37,6 +37,8 @@ export interface ChoosingParts extends LoopParts {
   readonly onEndless: () => void;
 }
 
+const stepsToConfirmLivelock = 40;
+
 export class ChosenOrder implements Order {
   /** Set when the program has used something whose order can't be chosen. */
   isGivenUp = false;
@@ -45,6 +47,8 @@ export class ChosenOrder implements Order {
   /** By name: the number of the choice at which it was first pending. */
   readonly #pendingSince = new Map<ChoiceName, number>();
   #count = 0;
+  /** Set while only loops that poll are left: their lines, and the further steps that they have had. */
+  #livelock: { readonly lines: string; steps: number } | undefined;
   readonly #loops: PollingLoops;
   /** `isOrdered`: whether immediates were queued before it. `others`: the keys of all callbacks that were pending then. */
   #running: { readonly chosen: Candidate; readonly isOrdered: boolean; readonly others: ReadonlySet<string> } | undefined;
@@ -76,15 +80,23 @@ export class ChosenOrder implements Order {
     const own = all.filter(({ operation }) => !operation.site.isBackground);
     this.#endStep(own);
     for (const { operation, keepsRunning } of own) if (!keepsRunning) this.#parts.logLimit('unreferenced', operation.site.api);
-    if (!own.some(({ keepsRunning }) => keepsRunning)) return idle;
-    const awake = this.#withoutPolling(own);
-    if (awake.length === 0 || this.#count === maxChoices) return this.#endEndlessRun(awake.length === 0 ? own : []);
+    const isOver = !own.some(({ keepsRunning }) => keepsRunning);
+    const awake = isOver ? [] : this.#withoutPolling(own);
+    if (awake.length === 0 && !isOver) return this.#confirmLivelock(own);
+    if (this.#livelock !== undefined) this.#parts.logLimit('endingLoop', this.#livelock.lines);
+    this.#livelock = undefined;
+    if (isOver) return idle;
+    if (this.#count === maxChoices) return this.#endEndlessRun();
 
     const hasImmediates = awake.some(({ kind }) => kind === 'immediate');
     const chosen = this.#choose(hasImmediates ? awake.filter((each) => this.#mayPrecedeImmediates(each)) : awake);
     if (!isFileEffect(chosen.kind) && (!hasImmediates || chosen.kind !== this.#phase?.kind))
       this.#phase = { kind: chosen.kind, operations: new Set(own.map(({ operation }) => operation)) };
-    this.#running = { chosen, isOrdered: hasImmediates, others: new Set(own.map(({ key }) => key)) };
+    return this.#start(chosen, hasImmediates, own);
+  }
+
+  #start(chosen: Candidate, isOrdered: boolean, own: readonly Candidate[]): Decision {
+    this.#running = { chosen, isOrdered, others: new Set(own.map(({ key }) => key)) };
     this.#beforeContinuation = undefined;
     this.#parts.accesses.startStep(chosen.operation, chosen.kind);
     return this.#run(chosen);
@@ -97,10 +109,17 @@ export class ChosenOrder implements Order {
     return free;
   }
 
-  /** `polling`: the callbacks of loops that nothing can wake any more. */
-  #endEndlessRun(polling: readonly Candidate[]): Decision {
+  /** Nothing can wake these loops any more. They get further steps, which are no choices, in case one has a state that no probe shows. */
+  #confirmLivelock(polling: readonly Candidate[]): Decision {
     const lines = new Set(polling.map(({ key }) => this.#loops.lineOf(key)));
-    if (lines.size > 0) this.#parts.log.write(['livelock', [...lines].sort().join(', ')]);
+    this.#livelock ??= { lines: [...lines].sort().join(', '), steps: 0 };
+    const oldest = polling.reduce((best, each) => (each.operation.serial < best.operation.serial ? each : best));
+    if (this.#livelock.steps++ < stepsToConfirmLivelock) return this.#start(oldest, false, polling);
+    this.#parts.log.write(['livelock', this.#livelock.lines]);
+    return this.#endEndlessRun();
+  }
+
+  #endEndlessRun(): Decision {
     this.#parts.onEndless();
     return idle;
   }
@@ -145,7 +164,7 @@ export class ChosenOrder implements Order {
     const started = own.filter((each) => !running.others.has(each.key));
     const next = started.length === 1 ? started[0]!.key : undefined;
     const pending = new Set(own.map((each) => each.key));
-    this.#loops.addStep(key, `${kind} ${operation.site.key}`, values.trace, next, pending);
+    this.#loops.addStep(key, `${kind} ${operation.site.key} ${operation.path}`, values.trace, next, pending);
     // What may follow an immediate depends on the phase, and so on the order of all steps.
     const queuesImmediates = own.some((each) => each.kind === 'immediate' && this.#loops.restraintOf(each.key) !== 'idle');
     const isOrdered = running.isOrdered || queuesImmediates;
@@ -154,6 +173,7 @@ export class ChosenOrder implements Order {
     const join = joins.endStep(isOrdered || hasCleared);
     if (isOrdered) footprints.accessAll();
     const footprint = join === undefined ? footprints.current() : this.#withArrival(join, started);
+    if (this.#livelock !== undefined) return;
     log.write(['footprint', isFileEffect(kind) ? { ...footprint, extent: 'files' } : footprint]);
   }
 

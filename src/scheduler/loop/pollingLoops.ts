@@ -9,13 +9,13 @@
 //
 // A further idle pass would change nothing, so its callback is not pending until another step has changed what the pass has read.
 
-import { haveOverlap, type Location, maxCountedPasses } from '../../model/schedule/choices.ts';
+import { haveOverlap, type Location, maxCountedPasses, wholeOwner } from '../../model/schedule/choices.ts';
 import type { Change, Footprints } from '../accesses/footprints.ts';
-import { lineOfLoop, type StepTrace, type TraceEntry } from '../accesses/stepTrace.ts';
+import { areAlike, lineOfLoop, type StepTrace, type TraceEntry } from '../accesses/stepTrace.ts';
 
 interface Link {
   readonly step: number;
-  /** The kind and the site of its callback. */
+  /** The kind and the site of its callback, and its file. */
   readonly source: string;
   readonly trace: StepTrace;
   readonly reads: readonly Location[];
@@ -109,11 +109,20 @@ export class PollingLoops {
     if (hasProgress || entries.length === 0) return undefined;
 
     const earlier = previous.flatMap(({ trace }) => trace.entries);
-    const isOwn = (value: unknown): boolean => Object(value) === value && ownSteps.has(this.#footprints.birthOf(value as object));
-    const differing = entries.filter(({ value }, at) => !Object.is(value, earlier[at]!.value) && !isOwn(value));
-    if (differing.some(({ isTested }) => isTested)) return undefined;
+    const isOwn = (object: object): boolean => ownSteps.has(this.#footprints.birthOf(object));
+    const differing = entries.filter(({ value }, at) => !areAlike(value, earlier[at]!.value, isOwn));
+    if (differing.some(({ isTested }) => isTested) || this.#changesTestedObject(last, entries, ownSteps)) return undefined;
     const changesNothing = last.every(({ changes, isListed }) => isListed && changes.every(({ bornAt }) => ownSteps.has(bornAt)));
     return changesNothing && differing.length === 0 ? 'idle' : 'counting';
+  }
+
+  /** As `while (list.pop())` does, whose values can be equal too. */
+  #changesTestedObject(pass: readonly Link[], entries: readonly TraceEntry[], ownSteps: ReadonlySet<number>): boolean {
+    const changes = pass
+      .flatMap(({ changes }) => changes)
+      .filter(({ location, bornAt }) => location[1] === wholeOwner && !ownSteps.has(bornAt));
+    const isChanged = (value: unknown): boolean => changes.some(({ location }) => location[0] === this.#footprints.findNumber(value));
+    return entries.some(({ isTested, value }) => isTested && isChanged(value));
   }
 }
 

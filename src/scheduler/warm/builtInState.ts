@@ -2,6 +2,7 @@
 
 import { types } from 'node:util';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { whileReplaced } from '../../tracer/base/patch.ts';
 
 interface Remembered {
   /** How a program gets there, such as `Array.prototype`. */
@@ -15,6 +16,7 @@ interface Remembered {
 const partsOfProperty = 4;
 const { ownKeys, getOwnPropertyDescriptor, getPrototypeOf, isExtensible, deleteProperty } = Reflect;
 const { is } = Object;
+const entryKey = 'entries()';
 
 export class BuiltInState {
   readonly #objects = new Map<object, Remembered>();
@@ -71,10 +73,10 @@ export class BuiltInState {
     for (const key of this.#keysOf(object)) {
       const { value, get, set, writable, enumerable, configurable } = getOwnPropertyDescriptor(object, key)!;
       const flags = (writable ? 1 : 0) + (enumerable ? 2 : 0) + (configurable ? 4 : 0);
-      parts.push(key, get && set ? readSetting(object, key) : value, get ?? set, flags);
+      parts.push(key, get && set && get.name !== 'deprecated' ? readSetting(object, key) : value, get ?? set, flags);
     }
-    if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => parts.push('…', value, key, 0));
-    if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => parts.push('…', value, undefined, 0));
+    if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => parts.push(entryKey, value, key, 0));
+    if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => parts.push(entryKey, value, undefined, 0));
     return parts;
   }
 }
@@ -84,7 +86,12 @@ function readSetting(owner: object, key: PropertyKey): unknown {
   const isPrototype = typeof owner !== 'function' && Object.hasOwn(owner, 'constructor');
   if (isPrototype || owner === RegExp || key === 'localStorage' || key === 'sessionStorage') return undefined;
   try {
-    return Reflect.get(owner, key);
+    return whileReplaced(
+      process,
+      'emitWarning',
+      () => {},
+      () => Reflect.get(owner, key),
+    );
   } catch {
     // It is meant for instances.
     return undefined;
@@ -92,7 +99,7 @@ function readSetting(owner: object, key: PropertyKey): unknown {
 }
 
 function nameAt(owner: string, parts: readonly unknown[], at: number): string {
-  if (at < 2) return at === 0 ? `the prototype of ${owner}` : owner;
+  if (at < 2) return at === 0 ? `Object.getPrototypeOf(${owner})` : owner;
   const key = String(parts[at - ((at - 2) % partsOfProperty)]);
   return owner === 'globalThis' ? key : `${owner}.${key}`;
 }

@@ -85,7 +85,7 @@ export class Leftovers {
   }
 
   noteResource(type: string): void {
-    if (!passingResources.test(type)) this.#noteObstacle(['feature', `a resource of the type ${type}`]);
+    if (!passingResources.test(type)) this.#noteObstacle(['resource', type]);
   }
 
   /** The listeners of an event of `process` that the run has added. */
@@ -136,7 +136,13 @@ function listUnnamedRoots(): Readonly<Record<string, object>> {
   };
   const prototypes = Object.entries(instances).map(([name, each]) => [`${name}.prototype`, Object.getPrototypeOf(each)]);
   const { promises } = process.getBuiltinModule('node:fs');
-  return { 'process.stdout': process.stdout, 'process.stderr': process.stderr, 'fs.promises': promises, ...Object.fromEntries(prototypes) };
+  return {
+    events: process.getBuiltinModule('node:events'),
+    'process.stdout': process.stdout,
+    'process.stderr': process.stderr,
+    'fs.promises': promises,
+    ...Object.fromEntries(prototypes),
+  };
 }
 
 function findChangedStream(): string | undefined {
@@ -150,7 +156,7 @@ function watchHiddenState(internals: Internals, onObstacle: (obstacle: Obstacle)
   const owners: readonly (readonly [owner: object, ownerName: string, names: readonly string[]])[] = [
     [process, 'process', [...setters, 'umask', 'initgroups', 'kill', 'binding']],
     [process.finalization, 'process.finalization', ['register', 'registerBeforeExit']],
-    [console, 'console', ['group', 'groupCollapsed']],
+    [console, 'console', ['group', 'groupCollapsed', 'count']],
     [Module, 'module', ['register', 'registerHooks', 'setSourceMapsSupport']],
     [Object.getPrototypeOf(performance), 'performance', ['mark', 'measure']],
     [PerformanceObserver.prototype, 'PerformanceObserver', ['observe']],

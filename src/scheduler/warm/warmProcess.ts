@@ -101,7 +101,7 @@ export class WarmProcess {
 
   #canEnd(): boolean {
     const { time, operations } = this.#parts;
-    if (!time.isSkipping) this.#noteObstacle(['feature', 'work in another thread']);
+    if (!time.isSkipping) this.#noteObstacle(['otherThread', '']);
     return this.#leftovers.isRemembered && !this.#hasObstacle && operations.inPool.size === 0;
   }
 

@@ -1,7 +1,8 @@
 // Under `explore --duplicate`, every client gets one whole answer, also if its request can't be copied.
 
 import { expect, it } from 'vitest';
-import { duplicate } from './duplicate.ts';
+import { launchHere } from '../support/launchHere.ts';
+import { duplicate, makeProject } from './duplicate.ts';
 
 it('passes on streams, uploads, TLS and HTTP/2, and lists them as not checked', async () => {
   const { verdicts, stderr, code } = await duplicate('odd.mjs');
@@ -44,4 +45,32 @@ it('passes on streams, uploads, TLS and HTTP/2, and lists them as not checked', 
   });
   // The program has exited with 7, and no route was checked.
   expect(code).toBe(2);
+});
+
+it('gives each copy the trailers of the request, and the client those of the response', async () => {
+  const cwd = makeProject({
+    'app.mjs': `import { once } from 'node:events';
+import { createServer, request } from 'node:http';
+const seen = [];
+const server = createServer(async (incoming, response) => {
+  await once(incoming.resume(), 'end');
+  seen.push(incoming.trailers.sum);
+  response.write('a');
+  response.addTrailers({ total: '2' });
+  response.end();
+});
+await once(server.listen(0, '127.0.0.1'), 'listening');
+const sent = request({ host: '127.0.0.1', port: server.address().port, method: 'POST', agent: false });
+sent.write('a');
+sent.addTrailers({ sum: '1' });
+const [response] = await once(sent.end(), 'response');
+await once(response.resume(), 'end');
+console.log('trailers', seen.join(), response.trailers.total);
+process.exit();`,
+    // No trace can be saved, which must not cost the result.
+    '.trace-concurrency': '',
+  });
+  const { stdout, stderr } = await launchHere(cwd, ['explore', '--duplicate', 'app.mjs']);
+  expect(stderr).toContain('trailers 1,1,1 2');
+  expect(stdout).toMatch(/POST \/.*were not all saved/s);
 });

@@ -1,7 +1,8 @@
 // `explore --all`, and the outcomes of every search.
 
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { replayRun } from '../../../src/host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -175,10 +176,117 @@ it.each([
   ['a timer is unreferenced', 'setTimeout(() => {}, 1).unref();', 'unreferenced timer'],
   ['a server listens', "const server = require('net').createServer().listen(0, '127.0.0.1', () => server.close());", 'also uses: listen'],
   ['a process is started @variant', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
-  ['a run never ends @variant', 'setInterval(() => {}, 1);', 'a run did not end'],
+  ['a run never ends @variant', 'let n = 0; setInterval(() => n++, 1);', 'a run did not end'],
+  ['the last match is read', "/(a)/.test('a');\nsetTimeout(() => RegExp.$1);", 'which the search itself changes: app.cjs:2'],
+  [
+    'a loop polls and counts',
+    `${sleep}let isBusy = true; let tries = 0; sleep(1).then(() => { isBusy = false; });\n(async () => { while (isBusy) await sleep(++tries); })();`,
+    'at most 3 passes in a row while other callbacks waited: app.cjs:3',
+  ],
+  [
+    'a loop only seems to poll @variant',
+    `${sleep}(async () => { for (const {} of [1, 1, 1, 1]) await sleep(1); })();`,
+    'moved on by itself, so not all orders of its passes were tried: app.cjs:2',
+  ],
 ])('does not claim all orders if %s', async (_, source, doubt) => {
   const { report, doubts } = await exploreAll(source);
   expect({ isComplete: report.isComplete, doubts }).toEqual({ isComplete: false, doubts: [expect.stringContaining(doubt)] });
+});
+
+it('needs one run for tasks that share nothing', async () => {
+  const { outcomes, report } = await exploreAll(`const { readFile, writeFile } = require('fs/promises');
+const sleep = require('util').promisify(setTimeout);
+async function task(name) { await sleep(1); await writeFile(name, name); return readFile(name, 'utf8'); }
+Promise.all(['a', 'b', 'c'].map(task)).then((all) => Promise.allSettled(all.map(task)).then(() => console.log(all.join())));`);
+  expect({ outcomes, runs: report.runs, isComplete: report.isComplete }).toEqual({
+    outcomes: ['a,b,c: passed'],
+    runs: 1,
+    isComplete: true,
+  });
+});
+
+it.each([
+  [
+    'a microtask of an input runs beside what follows',
+    'const late = () => void Promise.resolve().then().then().then().then(() => { n = 1; });',
+    'sleep(1).then(late), sleep(1)',
+    '',
+  ],
+  [
+    'what follows clears a timer of an input @variant',
+    'let timer;',
+    'sleep(1), sleep(1).then(() => { timer = setTimeout(() => { n = 1; }); })',
+    'clearTimeout(timer);',
+  ],
+])('tries the inputs of Promise.all in both orders if %s', async (_, shared, inputs, first) => {
+  const { outcomes } = await exploreAll(`${sleep}let n = 0; ${shared}\nPromise.all([${inputs}]).then(() => { ${first} console.log(n); });`);
+  expect(outcomes).toEqual(['0: passed', '1: passed']);
+});
+
+it('lets a loop that polls wait, and names the line of a livelock', async () => {
+  const { outcomes, report, code } = await exploreAll(`${sleep}const wants = [false, false];
+async function enter(me) {
+  await sleep(1); wants[me] = true; await sleep(1);
+  while (wants[1 - me]) await sleep(Math.random() * 5);
+  wants[me] = false;
+}
+Promise.all([enter(0), enter(1)]).then(() => console.log('both'));`);
+  expect({ code, outcomes, isComplete: report.isComplete }).toEqual({
+    code: 1,
+    outcomes: [': livelock', 'both: passed'],
+    isComplete: true,
+  });
+  expect(report.failure.error).toMatch(/^Livelock: a loop keeps polling at app.cjs:5,/);
+});
+
+it.each([
+  ['an interval', 'const timer = setInterval(() => { if (isReady) { clearInterval(timer); console.log("a"); } }, 1);'],
+  ['immediates', '(async () => { while (!isReady) await new Promise(setImmediate); console.log("a"); })();'],
+  ['a file', '(async () => { while (await fs.promises.access("f").catch(() => true)) await sleep(1); console.log("a"); })();'],
+])('completes the search of a loop that polls with %s @variant', async (_, loop) => {
+  const start = `${sleep}const fs = require('fs'); let isReady = false; fs.mkdir('f', () => { isReady = true; });`;
+  const { outcomes, doubts } = await exploreAll(`${start}\n${loop}`);
+  expect({ outcomes, doubts }).toEqual({ outcomes: ['a: passed'], doubts: [] });
+});
+
+it('does not take a loop that ends by itself for one that polls', async () => {
+  const { outcomes, doubts } = await exploreAll(`${sleep}const ones = () => [1, 1, 1, 1, 1];
+(async () => {
+  for (let i = 0; i < 5; i++) await sleep(1);
+  for (const one of ones()) await sleep(one);
+  for await (const one of ones()) await sleep(one);
+  for (const list = ones(); list.pop(); ) await sleep(1);
+  await ones().reduce((chain) => chain.then(() => sleep(1)), Promise.resolve());
+  console.log('a');
+})();
+sleep(1).then(() => console.log('b'));`);
+  expect({ outcomes, doubts }).toEqual({ outcomes: ['a b: passed', 'b a: passed'], doubts: [] });
+});
+
+it('tells errors apart by their numbers, unless these vary under one order', async () => {
+  const failWith = (text) => exploreAll(`let n = 100; setTimeout(() => { n = 250; }); setTimeout(() => { throw new Error(${text}); });`);
+  expect((await failWith("'balance ' + n")).report.outcomes.map(({ error }) => error)).toEqual([
+    'Error: balance 100',
+    'Error: balance 250',
+  ]);
+  const { report } = await failWith("'process ' + process.pid + ' has ' + n");
+  expect(report.outcomes).toMatchObject([{ isErrorVarying: true, runs: 2 }]);
+});
+
+it('continues from its saved state, but not after a change of the program', async () => {
+  const { cwd, report } = await exploreAll(`${sleep}for (const name of 'abc') sleep(1).then(() => console.log(name));`, '--runs=2');
+  const goOn = () => launchHere(cwd, ['explore', '--all', '--json', '--continue', report.state, 'app.cjs']);
+  const { isComplete, runs, outcomes } = JSON.parse((await goOn()).stdout);
+  expect([report.isComplete, isComplete, runs, outcomes.length]).toEqual([false, true, 6, 6]);
+  appendFileSync(join(cwd, 'app.cjs'), '\n');
+  expect(await goOn()).toMatchObject({ code: 2, stderr: expect.stringContaining('a file of the project has changed') });
+});
+
+it('prints its result if no file can be saved', async () => {
+  const cwd = makeFolder({ 'app.cjs': "setTimeout(() => { throw new Error('late'); });", '.trace-concurrency': '' });
+  const { stdout, code } = await launchHere(cwd, ['explore', '--all', 'app.cjs']);
+  expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringMatching(/Error: late.*were not all saved/s) });
+  expect(stdout).not.toContain('Replay');
 });
 
 it('explains a top-level await that never ends, and does not credit an order with it', async () => {

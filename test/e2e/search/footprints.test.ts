@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { areInConflict } from '../../../src/explore/orders/conflicts.ts';
+import { statelessExports, statelessGlobals } from '../../../src/scheduler/accesses/statelessBuiltIns.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 
@@ -48,6 +49,13 @@ const inConflict: Record<string, Pair> = {
   file: ['', "fs.writeFileSync('a', '1');", "fs.existsSync('a');"],
   import: ['', 'other.raise();', 'const n = level;'],
   package: ['', 'count();', 'count();'],
+  'entries of a folder': ['', "fs.writeFileSync('b', '1');", "fs.readdirSync('.');"],
+  'moved folder': ["fs.mkdirSync('c/d', { recursive: true });", "fs.renameSync('c', 'e');", "fs.existsSync('c/d');"],
+  'hard link': ["fs.writeFileSync('f', ''); fs.linkSync('f', 'g');", "fs.writeFileSync('f', '1');", "fs.readFileSync('g', 'utf8');"],
+  'setting of a module': ['', 'EventEmitter.defaultMaxListeners = 10;', 'new EventEmitter().getMaxListeners();'],
+  'field that a built-in reads': ['', 'Error.stackTraceLimit = 10;', 'new Error();'],
+  'built-in as data': ['', 'Object.assign(Math, { added: 1 });', 'const n = Math.added;'],
+  'built-in that is not listed': ['const a = new util.TextDecoder();', 'a.decode(undefined, { stream: true });', 'a.decode();'],
 };
 
 const independent: Record<string, Pair> = {
@@ -58,7 +66,41 @@ const independent: Record<string, Pair> = {
   'loops of one function': ['const work = () => { for (let i = 0; i < 2; i++) Math.abs(i); };', 'work();', 'work();'],
   'reading methods': ['const a = [1, 2];', 'a.includes(1);', 'for (const each of a) JSON.stringify(a);'],
   'reads of files': ['', "fs.existsSync('a');", "fs.existsSync('a');"],
+  'different files': ['', "fs.writeFileSync('h', '1');", "fs.writeFileSync('i', '1');"],
 };
+
+/** For each built-in that counts as stateless: an expression that uses it. A class without one is only constructed. */
+const usesOfBuiltIns: Record<string, string> = {
+  Symbol: "Symbol.for('a').description",
+  BigInt: 'BigInt(1)',
+  Date: 'new Date(0).getTime()',
+  RegExp: "new RegExp('a').exec('a')",
+  Promise: 'Promise.resolve(1)',
+  Math: 'Math.max(1, 2)',
+  JSON: "JSON.parse('[1]')",
+  Reflect: 'Reflect.ownKeys({})',
+  AggregateError: 'new AggregateError([])',
+  DataView: 'new DataView(new ArrayBuffer(1)).getInt8(0)',
+  Buffer: 'Buffer.alloc(1)',
+  queueMicrotask: 'queueMicrotask(() => {})',
+  setTimeout: 'setTimeout(() => {})',
+  setInterval: 'setInterval.name',
+  setImmediate: 'setImmediate.name',
+  assert: 'assert.deepEqual([1], [1])',
+  events: "new EventEmitter().on('a', () => {}).emit('a')",
+  fs: "fs.statSync('.').isFile()",
+  'fs/promises': 'typeof fs.promises.stat',
+  path: "path.join('a', 'b')",
+  'timers/promises': 'typeof util.promisify(setTimeout)',
+  util: "[util.format('%d', 1), util.inspect([]), util.isDeepStrictEqual(1, 1), util.types.isDate(1)]",
+};
+
+/** Two such steps are independent, and the second gets what the first has got. */
+function pairOfBuiltIn(name: string): Pair {
+  const use = usesOfBuiltIns[name] ?? (/^[A-Z]/.test(name) ? `new ${name}()` : `${name}(1)`);
+  const describe = `util.inspect(${use}).split('\\n')[0]`;
+  return ["const a = { x: '', y: '' }; process.on('exit', () => assert.equal(a.x, a.y));", `a.x = ${describe};`, `a.y = ${describe};`];
+}
 
 const files = {
   'other.mjs': 'export let level = 0;\nexport function raise() { level++; }',
@@ -68,11 +110,11 @@ const files = {
 /** Each callback is the only one that is pending, so the choices have the order of the source. */
 async function runPairs(pairs: readonly Pair[]) {
   const source = `import fs from 'node:fs';
-import { EventEmitter } from 'node:events';
+import { EventEmitter } from 'node:events'; import assert from 'node:assert'; import path from 'node:path'; import util from 'node:util';
 import count from 'counter';
 import * as other from './other.mjs';
 import { level } from './other.mjs';
-const steps = [];
+const steps = []; process.setMaxListeners(0);
 ${pairs.map(([shared, first, second]) => `{ ${shared} steps.push(() => { ${first} }, () => { ${second} }); }`).join('\n')}
 for (const step of steps) setTimeout(step, 1);`;
   const cwd = makeFolder();
@@ -86,7 +128,10 @@ for (const step of steps) setTimeout(step, 1);`;
 }
 
 it('tells the callbacks whose order can matter from those that are independent', async () => {
-  const pairs = Object.entries({ ...inConflict, ...independent });
+  const builtIns = [...statelessGlobals, ...Object.keys(statelessExports)].map(
+    (name) => [`built-in ${name}`, pairOfBuiltIn(name)] as const,
+  );
+  const pairs = [...Object.entries({ ...inConflict, ...independent }), ...builtIns];
   const { choices, ended, output, notUnderstoodAt } = await runPairs(pairs.map(([, pair]) => pair));
   expect(notUnderstoodAt).toBeUndefined();
   expect({ ended, output }).toEqual({ ended: 0, output: 'a\nb' });

@@ -37,7 +37,12 @@ async function explore(timersMs: readonly number[], fails: (lateMs: number, runs
     const { failure } = exploration;
     const common = { version: 1, runs: 2, orders: 2, durationMs: runs, isCanceled: false, doubts: [], file: null } as const;
     const report: ExplorationReport = failure
-      ? { ...common, file: 'a.json', kind: 'failure', failure: { ...failure, error: `late ${runs}`, output: '', file: 'a.json', timelines: null } }
+      ? {
+          ...common,
+          file: 'a.json',
+          kind: 'failure',
+          failure: { ...failure, error: `late ${runs}`, output: '', file: 'a.json', timelines: null },
+        }
       : { ...common, kind: 'noFailure', unconfirmed: 1, error: 'late' };
     printed[runs] = addedText(report, isFinal).trim();
   };

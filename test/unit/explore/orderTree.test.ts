@@ -17,7 +17,12 @@ const action = fc.record(
   { requiredKeys: ['kind', 'from', 'to'] },
 );
 /** The last step of a task that `joins` arrives at a join, whose continuation has the `afterJoin` of the first task. */
-const task = fc.record({ isAsleep: fc.boolean(), joins: fc.boolean(), afterJoin: fc.array(action, { maxLength: 2 }), steps: fc.array(fc.array(action, { maxLength: 2 }), { minLength: 1, maxLength: 2 }) });
+const task = fc.record({
+  isAsleep: fc.boolean(),
+  joins: fc.boolean(),
+  afterJoin: fc.array(action, { maxLength: 2 }),
+  steps: fc.array(fc.array(action, { maxLength: 2 }), { minLength: 1, maxLength: 2 }),
+});
 const programs = fc.array(task, { minLength: 3, maxLength: 4 });
 
 /** Variables are the owners 1 to 3, the states of the tasks follow, and the output is a part of the world. */
@@ -27,7 +32,8 @@ function run(program, { prefix, avoided }) {
   const done = program.map(() => 0);
   const choices = [];
   const output = [];
-  const listPending = () => program.flatMap(({ steps }, at) => (states[at] === 'pending' && done[at] < steps.length ? `${at}.${done[at]}` : []));
+  const listPending = () =>
+    program.flatMap(({ steps }, at) => (states[at] === 'pending' && done[at] < steps.length ? `${at}.${done[at]}` : []));
   for (;;) {
     const pending = listPending();
     if (pending.length === 0) return { choices, outcome: `${output} | ${values}` };
@@ -130,7 +136,12 @@ it('continues from its saved state with exactly the orders that are left, also t
   while (!tree.isExhausted) {
     const attempt = tree.next();
     const { choices } = run(program, attempt.plan);
-    outcomes.push(choices.map(({ chosen }) => chosen).filter((name) => name.endsWith('1')).join());
+    outcomes.push(
+      choices
+        .map(({ chosen }) => chosen)
+        .filter((name) => name.endsWith('1'))
+        .join(),
+    );
     tree.add(attempt, choices);
     tree.next();
     tree = new OrderTree(JSON.parse(JSON.stringify(tree.state)));
