@@ -26,7 +26,9 @@ const runsBeforeFurtherJobs = 30;
 /** If it is canceled, returns what is known by then. @throws HostError */
 export async function exploreAllOrders(request: AllOrdersRequest, installation: Installation): Promise<ExplorationReport> {
   const startMs = performance.now();
-  const identify = (): SearchIdentity => identifySearch({ ...request, ...installation }, request.seed);
+  // A file that was written just before has a time with a fraction.
+  const startedAtMs = Date.now() + 1;
+  const identify = (): SearchIdentity => identifySearch({ ...request, ...installation }, request.seed, startedAtMs);
   const saved = request.continued === undefined ? undefined : (readSearchState(request.continued, identify()) as SavedState);
   const session = openSession(request, installation);
   const { command, saving } = session;

@@ -60,6 +60,7 @@ export class AllOrders {
   #earlierRuns = 0;
   #notUnderstoodAt: string | undefined;
   #hasEndlessRun = false;
+  #isRestoring = false;
 
   constructor(runner: ChoosingRunner, options: Options) {
     this.#runner = runner;
@@ -76,21 +77,25 @@ export class AllOrders {
 
   /** Undefined unless further runs could complete the search. */
   get state(): OrdersState | undefined {
-    if (this.runs === 0 || this.#tree.isExhausted || this.#hasEndlessRun || this.#runner.isOutOfScope()) return undefined;
+    if (this.runs === 0 || this.#isRestoring || this.#tree.isExhausted || this.#hasEndlessRun || this.#runner.isOutOfScope())
+      return undefined;
     return { tree: this.#tree.state, outcomes: this.outcomes.list().map(({ order, runs }) => ({ order: order!, runs })) };
   }
 
   /** Call it before {@link explore}, with the state of a search of the same program. */
   async restore({ tree, outcomes }: OrdersState): Promise<void> {
     const restored = new OrderTree(tree);
+    this.#isRestoring = true;
     for (const { order, runs } of outcomes) {
       const run = await this.#run({ prefix: order, avoided: [] });
       restored.hasDiverged ||= planOfChoices(run.choices).prefix.join() !== order.join();
       await this.#compareMessage(run);
       this.#count(run, runs);
       this.#earlierRuns += runs;
+      this.#showProgress(restored.openBranches);
     }
     this.#tree = restored;
+    this.#isRestoring = false;
   }
 
   async explore(): Promise<void> {
@@ -122,12 +127,16 @@ export class AllOrders {
     if (run.ended === 'timeLimit' && run.livelockAt === undefined) this.#hasEndlessRun = true;
     else this.#tree.add(attempt, run.choices ?? []);
     await this.#compareMessage(run);
+    this.#showProgress(this.#tree.openBranches + this.#pending.size - 1);
+  }
+
+  #showProgress(openOrders: number): void {
     this.#options.onProgress({
       phase: 'exploring',
       runs: this.runs,
       maxRuns: this.#options.maxRuns,
       outcomes: this.outcomes.size,
-      openOrders: this.#tree.openBranches + this.#pending.size - 1,
+      openOrders,
     });
   }
 

@@ -15,6 +15,12 @@ import type { CommandRequest } from './slots.ts';
 /** Hashes of all that decides the orders of a program. "All" would be false if one of them changed in the middle of a search. */
 export type SearchIdentity = Readonly<Record<'command' | 'environment' | 'files' | 'version', string>>;
 
+interface FileVersion {
+  readonly path: string;
+  readonly size: number | undefined;
+  readonly changedAtMs: number | undefined;
+}
+
 const layoutVersion = 1;
 const changes: SearchIdentity = {
   command: 'the command or the seed has changed',
@@ -31,14 +37,16 @@ export function statePathOf(schedulePath: string): string {
   return `${stemOf(schedulePath)}.search.json`;
 }
 
-/** O(files of the project and its packages). */
-export function identifySearch(request: CommandRequest, seed: number): SearchIdentity {
+/** `startedAtMs`: the date at which the search has read the project. If a file is newer, no other search has this identity. O(files). */
+export function identifySearch(request: CommandRequest, seed: number, startedAtMs: number): SearchIdentity {
   const { command, cwd, environment, scheduler } = request;
   const variables = Object.entries(environment).filter(([name]) => !shellVariables.has(name));
+  const files = listVersions(findMapFolder(cwd) ?? cwd);
+  const hasChangedSince = files.some(({ changedAtMs = 0 }) => changedAtMs > startedAtMs);
   return {
     command: hashOf([command, cwd, seed]),
     environment: hashOf(variables.sort()),
-    files: hashOf(listVersions(findMapFolder(cwd) ?? cwd)),
+    files: hashOf([files, hasChangedSince && startedAtMs]),
     version: hashOf([scheduler, commandLine(request)[0]].map(versionOf)),
   };
 }
@@ -69,15 +77,15 @@ export function readSearchState(path: string, identity: SearchIdentity): unknown
   return file.state;
 }
 
-function listVersions(folder: string): readonly string[] {
+function listVersions(folder: string): readonly FileVersion[] {
   const entries = valueOrNull(() => readdirSync(folder, { withFileTypes: true })) ?? [];
   const inputs = entries.filter(({ name }) => name !== '.git' && name !== tracesFolderName && !resultNames.test(name));
   return inputs.flatMap((entry) => (entry.isDirectory() ? listVersions(join(folder, entry.name)) : versionOf(join(folder, entry.name))));
 }
 
-function versionOf(path: string): string {
+function versionOf(path: string): FileVersion {
   const stats = valueOrNull(() => statSync(path));
-  return `${path} ${stats?.size} ${stats?.mtimeMs}`;
+  return { path, size: stats?.size, changedAtMs: stats?.mtimeMs };
 }
 
 function hashOf(value: unknown): string {

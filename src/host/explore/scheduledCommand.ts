@@ -242,7 +242,7 @@ export class ScheduledCommand {
       const startsTracer = isChosen && trace === undefined && !isResumed;
       const line = startsTracer ? this.#tracedLine(request, tracerFolder) : commandLine(request);
       const ended = await (trace === undefined
-        ? runner.run({ ...request, line, limitMs: this.limitMs })
+        ? runner.run({ ...request, line, limitMs: this.limitMs && this.limitMs + (isChosen ? tracingMs : 0) })
         : this.#record(request, trace, options.recording?.()));
       const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt, isWarm, obstacle } =
         readLogs(slot.logs, this.#request.recordsNames);

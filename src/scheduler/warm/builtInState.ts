@@ -4,6 +4,8 @@ import { types } from 'node:util';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import { whileReplaced } from '../../tracer/base/patch.ts';
 
+export type IgnoredKeys = 'all' | readonly PropertyKey[];
+
 interface Remembered {
   /** How a program gets there, such as `Array.prototype`. */
   readonly name: string;
@@ -20,11 +22,11 @@ const entryKey = 'entries()';
 
 export class BuiltInState {
   readonly #objects = new Map<object, Remembered>();
-  readonly #ignoredKeys: ReadonlyMap<object, readonly PropertyKey[]>;
+  readonly #ignoredKeys: ReadonlyMap<object, IgnoredKeys>;
   readonly #globalKeys: ReadonlySet<PropertyKey>;
 
   /** @param ignoredKeys - by object: the fields that change by themselves, or that the caller restores */
-  constructor(roots: Readonly<Record<string, object>>, ignoredKeys: ReadonlyMap<object, readonly PropertyKey[]>) {
+  constructor(roots: Readonly<Record<string, object>>, ignoredKeys: ReadonlyMap<object, IgnoredKeys>) {
     this.#ignoredKeys = ignoredKeys;
     // A lazy global is loaded when it is looked at, and can add further ones.
     this.#partsOf(globalThis);
@@ -63,6 +65,7 @@ export class BuiltInState {
 
   #keysOf(object: object): readonly PropertyKey[] {
     const ignored = this.#ignoredKeys.get(object);
+    if (ignored === 'all') return [];
     if (object === globalThis) return ownKeys(object).filter((key) => !String(key).startsWith(runtimeGlobal));
     return ignored === undefined ? ownKeys(object) : ownKeys(object).filter((key) => !ignored.includes(key));
   }

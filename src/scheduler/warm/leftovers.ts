@@ -9,7 +9,7 @@ import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { beforeSpawn } from '../children/passOn.ts';
 import type { Internals } from '../internals.ts';
-import { BuiltInState } from './builtInState.ts';
+import { BuiltInState, type IgnoredKeys } from './builtInState.ts';
 import { ProgramModules } from './programModules.ts';
 
 type Listener = (...args: unknown[]) => void;
@@ -69,8 +69,9 @@ export class Leftovers {
     if (this.isRemembered) return;
     const timers = process.getBuiltinModule('node:timers/promises');
     const streams = [process.stdout, process.stderr];
-    const ignoredKeys = new Map<object, readonly PropertyKey[]>([
-      [process, ['env', 'mainModule', 'moduleLoadList', 'exitCode', '_events', '_eventsCount']],
+    const ignoredKeys = new Map<object, IgnoredKeys>([
+      [process, ['mainModule', 'moduleLoadList', 'exitCode', '_events', '_eventsCount']],
+      [process.env, 'all'],
       [Module, ['_cache', '_pathCache']],
       [Module.prototype.require, ['main']],
       // `promisify` marks what it returns.

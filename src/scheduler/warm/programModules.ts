@@ -4,7 +4,7 @@ import Module from 'node:module';
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { intercept } from '../../tracer/base/patch.ts';
-import type { Internals, Methods } from '../internals.ts';
+import { checkObject, type Internals, type Methods } from '../internals.ts';
 
 const commonJs = Module as unknown as Readonly<Record<'_cache' | '_pathCache', Record<string, unknown>>>;
 
@@ -21,7 +21,9 @@ export class ProgramModules {
   /** @param onBuiltIn - gets each built-in module before the program does, with a name such as `fs/promises` */
   constructor(internals: Internals, onBuiltIn: (name: string, exports: object) => void) {
     this.#internals = internals;
-    const { prototype } = internals.module('internal/bootstrap/realm').BuiltinModule as { readonly prototype: object };
+    const builtIn = (internals.module('internal/modules/helpers').loadBuiltinModule as (name: string) => object)('path');
+    checkObject('BuiltinModule', builtIn);
+    const prototype: object = Object.getPrototypeOf(builtIn);
     intercept<{ readonly id: string; readonly exports: object }>(prototype, 'compileForPublicLoader', (compile, module, args) => {
       const result = Reflect.apply(compile, module, args);
       onBuiltIn(module.id, module.exports);
@@ -68,6 +70,7 @@ export class ProgramModules {
 
   get #loadCache(): Map<string, unknown> {
     const getLoader = this.#internals.module('internal/modules/esm/loader').getOrInitializeCascadedLoader as () => Methods;
+    checkObject('ModuleLoader', getLoader());
     return getLoader().loadCache as Map<string, unknown>;
   }
 

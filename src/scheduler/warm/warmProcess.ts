@@ -83,6 +83,7 @@ export class WarmProcess {
   /** `decideForProgram` is asked while a run goes on. */
   decide(decideForProgram: () => Decision): Decision {
     if (this.#state === 'paused') return { ...idle, keepsRunning: true } as Decision;
+    if (this.#state === 'exiting') this.#finish(Number(process.exitCode ?? 0));
     if (this.#state === 'over') return { kind: 'run', run: () => this.#pause() };
     const decision = decideForProgram();
     if (this.#state !== 'running') return this.decide(decideForProgram);
@@ -140,6 +141,7 @@ export class WarmProcess {
       process.exitCode = 1;
       this.#callExitListeners(`${inspect(error)}\n`);
     }
+    if (this.#state === 'exiting') this.#finish(1);
     if (this.#state === 'paused') return handle();
     process.once('uncaughtException', () => {});
     return handle();
@@ -148,6 +150,8 @@ export class WarmProcess {
   /** @param report - what Node.js would print afterwards */
   #callExitListeners(report = ''): void {
     this.#state = 'exiting';
+    // Node.js then starts no further tick.
+    Reflect.set(process, '_exiting', true);
     const code = Number(process.exitCode ?? 0);
     try {
       for (const listener of this.#leftovers.listenersOf('exit')) listener.call(process, code);
@@ -157,12 +161,14 @@ export class WarmProcess {
       process.exitCode = 1;
     }
     if (report !== '') writeSync(2, report);
-    this.#finish(Number(process.exitCode ?? 0));
+    // At a regular end, Node.js still runs the microtasks of these listeners.
+    if (this.#isCutShort) this.#finish(Number(process.exitCode ?? 0));
   }
 
   #finish(code: number): void {
     this.#code = code & 0xff;
     this.#state = 'over';
+    Reflect.set(process, '_exiting', false);
     this.onEnd?.();
     this.#parts.log.write(['warm']);
     this.#parts.log.mute();

@@ -105,7 +105,6 @@ export const schedulerBindings = {
 export const schedulerModules = {
   'internal/async_context_frame': 'current() exchange()',
   'internal/async_hooks': 'emitBefore() emitAfter() defaultTriggerAsyncIdScope() symbols.destroy_symbol',
-  'internal/bootstrap/realm': 'BuiltinModule.prototype.compileForPublicLoader()',
   'internal/child_process': 'kChannelHandle',
   'internal/dgram': 'kStateSymbol',
   'internal/errors': 'overrideStackTrace.set() prepareStackTraceCallback()',
@@ -114,6 +113,7 @@ export const schedulerModules = {
   'internal/modules/esm/hooks': 'AsyncLoaderHookWorker.prototype.makeAsyncRequest()|HooksProxy.prototype.makeAsyncRequest()',
   'internal/modules/esm/loader': 'getOrInitializeCascadedLoader()',
   'internal/modules/esm/translators': 'translators.get()',
+  'internal/modules/helpers': 'loadBuiltinModule()',
   'internal/modules/typescript': 'stripTypeScriptModuleTypes()',
   'internal/process/task_queues': 'setupTaskQueue()',
   'internal/timers': `timerListQueue.peek() immediateQueue.head immediateInfoFields.kCount immediateInfoFields.kRefCount
@@ -124,6 +124,8 @@ export const schedulerModules = {
 export const schedulerObjects = {
   process: '_linkedBinding() _kill() _fatalException() moduleLoadList',
   Module: '_cache _pathCache prototype._compile()',
+  BuiltinModule: 'id exports compileForPublicLoader()',
+  ModuleLoader: 'loadCache.size',
   Socket: 'prototype._writeGeneric()',
   Timeout: timeoutFields as string,
   Worker: '[kHandle].stopThread() [kHandle].messagePort',

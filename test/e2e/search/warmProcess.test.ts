@@ -9,7 +9,6 @@ import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { commandLine, makeFolder } from '../../unit/cli/commandLine.ts';
 import { launchHere } from '../support/launchHere.ts';
 
-const isKept = process.platform !== 'win32';
 const plan = { seed: 0, delays: {} };
 
 /** Each run prints its process id first. */
@@ -23,7 +22,7 @@ function runThreeTimes(source: string, files: Record<string, string> = {}) {
   });
 }
 
-it.runIf(isKept)('undoes globals, variables, listeners, modules, timers and files, and so keeps its process', async () => {
+it('undoes globals, variables, listeners, modules, timers and files, and so keeps its process', async () => {
   const source = `const fs = require('fs');
 console.log(typeof added, process.env.ADDED, process.listenerCount('added'), require('./a.cjs').n++, fs.existsSync('a'), process.exitCode);
 added = process.env.ADDED = 1; process.on('added', () => {}); fs.writeFileSync('a', ''); process.chdir('..'); process.exitCode = 3;
@@ -34,7 +33,7 @@ import('./b.mjs').then(({ list }) => console.log(list.push(1)));`;
   expect(runs.map(({ ended }) => ended)).toEqual([3, 3, 3]);
 });
 
-it.runIf(isKept).each([
+it.each([
   ['an uncaught error', "setTimeout(() => { throw new Error('a'); });", 1],
   ['process.exit @variant', 'setTimeout(() => process.exit(4));', 4],
   ['a rejection @variant', "Promise.reject(new Error('a'));", 1],
@@ -44,16 +43,22 @@ it.runIf(isKept).each([
   expect({ processes, outputs, ended: runs[2].ended }).toEqual({ processes: 1, outputs: Array(3).fill(String(code)), ended: code });
 });
 
-it.runIf(isKept)('lets no code act after process.exit', async () => {
+it('runs the microtasks of a listener of exit, but not its ticks @variant', async () => {
+  const source = "process.on('exit', () => { Promise.resolve('job').then(console.log); process.nextTick(console.log, 'tick'); });";
+  expect(await runThreeTimes(source)).toMatchObject({ processes: 1, outputs: ['job', 'job', 'job'] });
+});
+
+it('lets no code act after process.exit', async () => {
   const trap = join(makeFolder(), 'trap');
   const source = `try { process.exit(); } catch { require('fs').writeFileSync(${JSON.stringify(trap)}, ''); console.log('caught'); }`;
   expect((await runThreeTimes(source)).outputs).toEqual(['', '', '']);
   expect(existsSync(trap)).toBe(false);
 });
 
-it.runIf(isKept).each([
+it.each([
   ['Array.prototype.a = 1;', ['change', 'Array.prototype.a']],
   ["require('events').defaultMaxListeners = 1; // @variant", ['change', 'events.defaultMaxListeners']],
+  ['process.env = { ...process.env }; // @variant', ['change', 'process.env']],
   ['process.stdout.write = () => true; // @variant', ['change', 'process.stdout.write']],
   ["require('fs').writeFileSync('package.json', '{}'); // @variant", ['change', 'package.json']],
   ["require('fs').openSync(__filename); // @variant", ['openFile', '']],
@@ -65,7 +70,7 @@ it.runIf(isKept).each([
   expect({ processes, obstacle: runs[0].obstacle }).toEqual({ processes: 3, obstacle });
 });
 
-it.runIf(isKept)('logs the same choices and steps as a new process', async () => {
+it('logs the same choices and steps as a new process', async () => {
   const source = `import { stat } from 'node:fs/promises';
 const task = async (name) => { await stat('.'); console.log(name); await new Promise((done) => setTimeout(done, Math.random() * 9)); };
 await Promise.all([task('a'), task('b')]);`;
@@ -80,7 +85,7 @@ await Promise.all([task('a'), task('b')]);`;
   });
 });
 
-it.runIf(isKept)('starts again with new processes, and says so, if a run sees a state that no check has found', async () => {
+it('starts again with new processes, and says so, if a run sees a state that no check has found', async () => {
   const source = `const key = Symbol.for('seen');
 const hidden = Object.getPrototypeOf(''.matchAll(/a/g));
 for (const name of 'ab') setTimeout(() => console.log(name, hidden[key] ?? 0));
@@ -90,7 +95,7 @@ process.on('exit', () => { hidden[key] = 1; });`;
   expect(translateText(report.freshProcesses)).toContain('repeating a run gave another result');
 });
 
-it.runIf(isKept)('reports a failure of a search with delays as a new process prints it @variant', async () => {
+it('reports a failure of a search with delays as a new process prints it @variant', async () => {
   const source =
     "let isLoaded = false; require('fs').stat('.', () => { isLoaded = true; });\nsetTimeout(() => { if (!isLoaded) throw new Error('early'); }, 50);";
   const cwd = makeFolder({ 'app.cjs': source });
@@ -115,5 +120,5 @@ it('starts once if a resolver loads its preload again, and says which option kee
   const env = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --require ./again.cjs` };
   const { outcomes, freshProcesses } = JSON.parse((await launchHere(cwd, ['explore', '--json', '--runs=2', 'app.cjs'], { env })).stdout);
   expect(outcomes).toMatchObject([{ output: ['a'], ending: 'passed' }]);
-  if (isKept) expect(translateText(freshProcesses)).toContain('Node.js has the option --require');
+  expect(translateText(freshProcesses)).toContain('Node.js has the option --require');
 });
