@@ -135,11 +135,13 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
 
   const findLine = accesses && ((): string | undefined => (accesses.hasCodeRun ? accesses.line : undefined));
   const waitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log, findLine) : undefined;
+  // A warm process knows when a run ends, so it logs them only then.
+  const logWaitingLines = (): void => (warm?.seesEnd ? undefined : waitingLines?.log());
   const poolWait = new PoolWait(operations);
   const loopbackWait = new PoolWait(operations);
   const decide = (hasWaited: boolean): Decision => {
     checkModules();
-    waitingLines?.log();
+    logWaitingLines();
     // Only a skipped wait could overtake loopback. TLS, whose ends of streams are not seen here, always takes real time.
     const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
     if (wait !== undefined) return wait;
@@ -170,7 +172,7 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
     afterStep() {
       steps.running = undefined;
       // A quick test runner kills the process before the next decision.
-      waitingLines?.log();
+      logWaitingLines();
     },
   });
 }

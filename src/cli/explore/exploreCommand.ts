@@ -35,7 +35,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   const session = openSession(request, installation);
   const { command, path, saving } = session;
   let restoreFile: (() => void) | undefined;
-  const keptRuns = new KeptRuns(command, () => exploration.usualErrors);
+  const keptRuns = new KeptRuns(command, () => exploration.usualErrors, request.maxRuns);
   const exploration: Exploration = new Exploration(createRunner(session, keptRuns), {
     ...request,
     jobs: () => jobsOf(request, command.servers.all.length > 0),

@@ -9,7 +9,10 @@ import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { WarmRuns } from './warmRuns.ts';
 
-type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay'>;
+type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay' | 'keptKind'>;
+
+/** A shorter search would not win back the start of a warm process. */
+const minWarmRuns = 8;
 
 export class KeptRuns {
   readonly #command: Command;
@@ -18,10 +21,13 @@ export class KeptRuns {
   readonly #confirmations = new Map<string, Promise<boolean>>();
   readonly #replayed = new WeakSet<Schedule>();
   readonly #warm = new WarmRuns();
+  readonly #isShort: boolean;
+  #runs = 0;
   #mayKeep = true;
   #hasDroppedFailure = false;
 
-  constructor(command: Command, usualErrors: () => readonly string[]) {
+  constructor(command: Command, usualErrors: () => readonly string[], maxRuns: number | null = null) {
+    this.#isShort = command.keptKind === 'program' && maxRuns !== null && maxRuns < minWarmRuns;
     this.#command = command;
     this.#usualErrors = usualErrors;
   }
@@ -38,6 +44,7 @@ export class KeptRuns {
   }
 
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
+    if (++this.#runs < minWarmRuns && this.#isShort) return this.#command.run(plan, usesSourceMaps);
     return this.#preferKept((isKept) => this.#command[isKept ? 'runKeepingRunner' : 'run'](plan, usesSourceMaps));
   }
 

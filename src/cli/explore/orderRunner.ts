@@ -10,14 +10,17 @@ import { areAlike, WarmRuns } from './warmRuns.ts';
 /** A run in a warm process has differed from its repetition, so no earlier result of the search can be trusted. */
 export class WarmRunDiffers extends Error {}
 
-/** The first order is repeated after the first run, after each such number of runs, and at the end. */
+/** The first order is repeated after the first warm run, after each such number of runs, and at the end. */
 const runsBetweenChecks = 200;
+/** A warm process pays off from about four runs on. So it starts when so many orders have run, or are known to follow. */
+const minRuns = 3;
 
 export class OrderRunner implements ChoosingRunner {
   readonly #session: Session;
   readonly #warm = new WarmRuns();
+  /** It has had a new process. */
   #first: ScheduledRun | undefined;
-  #hasRun = false;
+  #runs = 0;
   #warmRuns = 0;
   #checkedRuns = 0;
 
@@ -38,11 +41,11 @@ export class OrderRunner implements ChoosingRunner {
   }
 
   /** @throws WarmRunDiffers */
-  choose(plan: ChoicePlan): Promise<ScheduledRun> {
-    const start = (): Promise<ScheduledRun> => (this.isWarm ? this.#chooseWarm(plan) : this.#chooseFresh(plan));
-    if (this.#hasRun) return start();
-    this.#hasRun = true;
-    return runFirst(start, this.#session);
+  async choose(plan: ChoicePlan, furtherOrders: number): Promise<ScheduledRun> {
+    const isWorthIt = this.#warmRuns > 0 || Math.max(this.#runs, furtherOrders) >= minRuns;
+    if (this.#runs++ > 0) return this.isWarm && isWorthIt ? this.#chooseWarm(plan) : this.#chooseFresh(plan);
+    this.#first = await runFirst(() => this.#chooseFresh(plan), this.#session);
+    return this.#first;
   }
 
   /** Repeats the first order, which shows a state that the warm process has kept without noticing. @throws WarmRunDiffers */
@@ -51,7 +54,8 @@ export class OrderRunner implements ChoosingRunner {
     if (!this.isWarm || this.#first === undefined || this.#warmRuns === this.#checkedRuns) return;
     this.#checkedRuns = this.#warmRuns;
     const again = await command.chooseKeepingProcess(request.seed, planOfChoices(this.#first.choices));
-    if (areAlike(again, this.#first)) return;
+    this.#warm.note(again);
+    if (!again.isWarm || areAlike(again, this.#first)) return;
     this.#warm.obstacle = ['otherResult', ''];
     throw new WarmRunDiffers();
   }
@@ -60,9 +64,7 @@ export class OrderRunner implements ChoosingRunner {
     const { command, request } = this.#session;
     const run = this.#checkThreads(await command.chooseKeepingProcess(request.seed, plan));
     this.#warm.note(run);
-    if (this.#first !== undefined) this.#warmRuns++;
-    this.#first ??= run;
-    if (this.#warmRuns % runsBetweenChecks === 1) await this.checkFirstOrder();
+    if (++this.#warmRuns % runsBetweenChecks === 1) await this.checkFirstOrder();
 
     const mayHaveDeadlock = run.ended !== 'timeLimit' && run.waitingLines!.length > 0;
     const repeat = (): Promise<ScheduledRun> => this.#chooseFresh(planOfChoices(run.choices));

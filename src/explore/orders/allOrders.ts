@@ -12,8 +12,8 @@ import { explainOrder } from './explainOrder.ts';
 import { type Attempt, OrderTree, type TreeState } from './orderTree.ts';
 
 export interface ChoosingRunner {
-  /** Adds its deadlock to the run. Several calls may be pending. Rejects if the search is canceled. */
-  choose(plan: ChoicePlan): Promise<ScheduledRun>;
+  /** Adds its deadlock to the run. Several calls may be pending. Rejects if the search is canceled. `furtherOrders`: those known to follow. */
+  choose(plan: ChoicePlan, furtherOrders: number): Promise<ScheduledRun>;
   /** Whether a run has used something whose order can't be chosen, so that further runs would prove nothing. */
   isOutOfScope(): boolean;
 }
@@ -141,7 +141,7 @@ export class AllOrders {
   }
 
   async #run(plan: ChoicePlan): Promise<Run> {
-    const scheduled = await this.#runner.choose(plan);
+    const scheduled = await this.#runner.choose(plan, this.#tree.openBranches);
     if (this.runs === 0 && scheduled.ended === 0) this.usualErrors = findUsualErrors(scheduled.output);
     return classifyRun(scheduled, this.usualErrors);
   }

@@ -66,7 +66,7 @@ export class BuiltInState {
   #keysOf(object: object): readonly PropertyKey[] {
     const ignored = this.#ignoredKeys.get(object);
     if (ignored === 'all') return [];
-    if (object === globalThis) return ownKeys(object).filter((key) => !String(key).startsWith(runtimeGlobal));
+    if (object === globalThis) return ownKeys(object).filter((key) => typeof key === 'symbol' || !key.startsWith(runtimeGlobal));
     return ignored === undefined ? ownKeys(object) : ownKeys(object).filter((key) => !ignored.includes(key));
   }
 

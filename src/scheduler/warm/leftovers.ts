@@ -98,12 +98,17 @@ export class Leftovers {
     for (const name of process.eventNames()) for (const listener of this.listenersOf(name)) process.removeListener(name, listener);
   }
 
-  get hasOpenFile(): boolean {
-    return this.#listDescriptors() !== this.#remembered!.descriptors;
-  }
-
   /** To be called when no code of the run is left to run. */
   remove(): Obstacle | undefined {
+    try {
+      return this.#restore() ?? (this.#listDescriptors() === this.#remembered!.descriptors ? undefined : ['openFile', '']);
+    } catch {
+      // The program has broken a function that the comparison uses.
+      return ['change', 'globalThis'];
+    }
+  }
+
+  #restore(): Obstacle | undefined {
     const changed = this.#remembered!.state.restore() ?? this.modules.findChangedModule() ?? findChangedStream();
     if (changed !== undefined) return ['change', changed];
     this.removeListeners();

@@ -35,7 +35,7 @@ const max = { runs: 1000, residentBytes: 400e6 };
 const exitSignal = Symbol('process.exit');
 
 export class WarmProcess {
-  /** Called where the process would have ended. */
+  /** Called wherever the run may end. */
   onEnd: (() => void) | undefined;
   readonly #parts: WarmParts;
   readonly #leftovers: Leftovers;
@@ -57,6 +57,11 @@ export class WarmProcess {
     intercept(process, 'exit', (exit, self, args) => this.#exit(() => Reflect.apply(exit, self, args), args));
     intercept(process, '_fatalException', (handle, self, args) => this.#crash(() => Reflect.apply(handle, self, args), args[0]));
     parts.timers.keepPending();
+  }
+
+  /** Whether {@link onEnd} will be called, however the run ends. */
+  get seesEnd(): boolean {
+    return this.#leftovers.isRemembered && !this.#hasObstacle;
   }
 
   /** To be called when the scheduler has started. */
@@ -103,13 +108,15 @@ export class WarmProcess {
   #canEnd(): boolean {
     const { time, operations } = this.#parts;
     if (!time.isSkipping) this.#noteObstacle(['otherThread', '']);
-    return this.#leftovers.isRemembered && !this.#hasObstacle && operations.inPool.size === 0;
+    this.onEnd?.();
+    return this.seesEnd && operations.inPool.size === 0;
   }
 
   #noteObstacle(obstacle: Obstacle): void {
     this.#exitIfOver();
     if (this.#hasObstacle || this.#state === 'paused') return;
     this.#hasObstacle = true;
+    this.onEnd?.();
     this.#parts.log.write(['obstacle', obstacle]);
   }
 
@@ -136,7 +143,7 @@ export class WarmProcess {
   #crash(handle: () => unknown, error: unknown): unknown {
     if (this.#state === 'running') {
       const hasListener = ['uncaughtException', 'uncaughtExceptionMonitor'].some((name) => this.#leftovers.listenersOf(name).length > 0);
-      if (hasListener || !this.#canEnd()) return handle();
+      if (!this.#canEnd() || hasListener) return handle();
       this.#isCutShort = true;
       process.exitCode = 1;
       this.#callExitListeners(`${inspect(error)}\n`);
@@ -184,7 +191,7 @@ export class WarmProcess {
 
   #pause(): void {
     const { folder, log, timers, operations } = this.#parts;
-    const obstacle = this.#leftovers.remove() ?? (this.#leftovers.hasOpenFile ? (['openFile', ''] as const) : undefined);
+    const obstacle = this.#leftovers.remove();
     // A run that was cut short had no time to close its files, so the next process may stay longer.
     const isLasting = obstacle !== undefined && !(this.#isCutShort && obstacle[0] === 'openFile');
     log.close(isLasting ? ['obstacle', obstacle] : undefined);

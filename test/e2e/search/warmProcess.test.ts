@@ -88,10 +88,10 @@ await Promise.all([task('a'), task('b')]);`;
 it('starts again with new processes, and says so, if a run sees a state that no check has found', async () => {
   const source = `const key = Symbol.for('seen');
 const hidden = Object.getPrototypeOf(''.matchAll(/a/g));
-for (const name of 'ab') setTimeout(() => console.log(name, hidden[key] ?? 0));
+for (const name of 'abc') setTimeout(() => console.log(name, hidden[key] ?? 0));
 process.on('exit', () => { hidden[key] = 1; });`;
   const report = JSON.parse((await launchHere(makeFolder({ 'app.cjs': source }), ['explore', '--all', '--json', 'app.cjs'])).stdout);
-  expect(report.outcomes.map(({ output }) => output.join())).toEqual(['a 0,b 0', 'b 0,a 0']);
+  expect(report.outcomes.map(({ output }) => output.map((line) => line.at(-1)).join(''))).toEqual(Array(6).fill('000'));
   expect(translateText(report.freshProcesses)).toContain('repeating a run gave another result');
 });
 
@@ -114,11 +114,11 @@ it.each([1, 7, 11, 13])('finds the outcomes that plain processes have for genera
   expect({ outcomes: outcomesIn(report), doubts: report.doubts }, program.source).toEqual({ outcomes: expected, doubts: [] });
 });
 
-it('starts once if a resolver loads its preload again, and says which option keeps the process from staying', async () => {
+it('starts once if a resolver loads its preload again, and says which option keeps the process from staying @variant', async () => {
   const again = `const path = ${JSON.stringify(join(dirname(commandLine), 'scheduler.cjs'))};\ndelete require.cache[path]; require(path);`;
   const cwd = makeFolder({ 'app.cjs': "setTimeout(console.log, 1, 'a');", 'again.cjs': again });
   const env = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --require ./again.cjs` };
-  const { outcomes, freshProcesses } = JSON.parse((await launchHere(cwd, ['explore', '--json', '--runs=2', 'app.cjs'], { env })).stdout);
+  const { outcomes, freshProcesses } = JSON.parse((await launchHere(cwd, ['explore', '--json', '--runs=8', 'app.cjs'], { env })).stdout);
   expect(outcomes).toMatchObject([{ output: ['a'], ending: 'passed' }]);
   expect(translateText(freshProcesses)).toContain('Node.js has the option --require');
 });

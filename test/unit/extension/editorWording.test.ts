@@ -25,7 +25,7 @@ const exceptions = {
       'src/cli/explore/explorationText.ts',
       'src/report/valueTexts.ts',
     ],
-    ...['{} --finding 1'],
+    ...['{} --finding 1', 'leave out --continue'],
     ...['with --node PATH', 'with --keep', 'with --no-timeline', 'name the class with --instances', '{} --help'],
     ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
   ],
@@ -36,6 +36,7 @@ const exceptions = {
     'use --reset COMMAND',
     'If it hangs, ',
     'use --in-place.',
+    'Choose another folder with --out',
     'Add one, such as --expect',
   ],
   'only an exported page shows them, where the editor has a button': [
