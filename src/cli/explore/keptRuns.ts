@@ -9,7 +9,7 @@ import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { WarmRuns } from './warmRuns.ts';
 
-type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay' | 'keptKind'>;
+type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay' | 'keptKind' | 'servers'>;
 
 /** A shorter search would not win back the start of a warm process. */
 const minWarmRuns = 8;
@@ -44,7 +44,9 @@ export class KeptRuns {
   }
 
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
-    if (++this.#runs < minWarmRuns && this.#isShort) return this.#command.run(plan, usesSourceMaps);
+    // A connection would end the warm process at once, and confirming that run would repeat its writes.
+    const usesServer = this.#command.keptKind === 'program' && this.#command.servers.all.length > 0;
+    if (usesServer || (++this.#runs < minWarmRuns && this.#isShort)) return this.#command.run(plan, usesSourceMaps);
     return this.#preferKept((isKept) => this.#command[isKept ? 'runKeepingRunner' : 'run'](plan, usesSourceMaps));
   }
 

@@ -50,7 +50,7 @@ export interface CommandRun extends ScheduledRun {
   readonly hasKeptRunner?: true;
   /** Whether that may have changed how the run was set up, so that its result means nothing. */
   readonly isUnlikeFresh?: true;
-  /** Whether the program's process has served an earlier run, or has only imitated its end. */
+  /** Whether the program's process may differ from a new one, because it has served an earlier run or was prepared for further ones. */
   readonly isWarm?: true;
   /** Set if the program's process could not serve another run. */
   readonly obstacle?: Obstacle;

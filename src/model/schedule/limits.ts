@@ -22,6 +22,7 @@ import { maxCountedPasses } from './choices.ts';
  * - `lastMatch`: with `--all`, this line has read `RegExp.$1` or the like, which the scheduler's own code changes.
  * - `countingLoop`: with `--all`, the loop at this line polls and counts, and had to let other callbacks go first.
  * - `endingLoop`: with `--all`, the loop at this line was made to wait as one that polls, but it has moved on by itself.
+ * - `wholeWrite`: with `--all`, the operation of this line and another one were pending on one file, and one is a job that writes it whole.
  * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
  */
 export type LimitKind =
@@ -45,6 +46,7 @@ export type LimitKind =
   | 'lastMatch'
   | 'countingLoop'
   | 'endingLoop'
+  | 'wholeWrite'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
@@ -171,6 +173,11 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   endingLoop: (names) =>
     translatableText('A loop seemed to poll, but then it moved on by itself, so not all orders of its passes were tried: {0}.', names),
+  wholeWrite: (names) =>
+    translatableText(
+      'This version of Node.js empties and writes a file in one operation. Another operation could use the file in between, which was not tried: {0}.',
+      names,
+    ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

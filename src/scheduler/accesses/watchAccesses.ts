@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { type ValueListener, valueListenerGlobal } from '../../model/facts/consumers.ts';
 import type { FileChange } from '../../model/schedule/lockstep.ts';
 import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { whenOpened } from '../../tracer/base/whenOpened.ts';
 import { type FileLookup, isInside } from '../files/fileLookup.ts';
@@ -117,7 +118,10 @@ export class Accesses {
     values.trace = new StepTrace();
     // Newer versions of Node.js read and write a whole file in a job, which calls no native function that is watched.
     const { name = '', file } = operation.fileCall ?? {};
-    if (isFileEffect(kind) && name.endsWith('Job')) this.#files.noteCall(name, file);
+    if (!isFileEffect(kind)) return;
+    if (name.endsWith('Job')) this.#files.noteCall(name, file);
+    const { userCode } = operation.site;
+    if (fileOverlaps.isDuringWholeWrite(operation)) this.#parts.logLimit('wholeWrite', userCode ? shortLocation(userCode) : this.line);
   }
 
   /** Completes the footprint of the step. Without the tracer, or in a file without probes, nothing is known. */

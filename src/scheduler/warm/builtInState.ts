@@ -28,7 +28,7 @@ export class BuiltInState {
   /** @param ignoredKeys - by object: the fields that change by themselves, or that the caller restores */
   constructor(roots: Readonly<Record<string, object>>, ignoredKeys: ReadonlyMap<object, IgnoredKeys>) {
     this.#ignoredKeys = ignoredKeys;
-    // A lazy global is loaded when it is looked at, and can add further ones.
+    // Reading a lazy global can add further ones.
     this.#partsOf(globalThis);
     this.#globalKeys = new Set(ownKeys(globalThis));
     this.add({ globalThis, ...roots });

@@ -6,7 +6,7 @@ import { PerformanceObserver, performance } from 'node:perf_hooks';
 import { promisify } from 'node:util';
 import { withoutPreload } from '../../model/contract/nodeOptions.ts';
 import type { Obstacle } from '../../model/schedule/keptRunner.ts';
-import { intercept } from '../../tracer/base/patch.ts';
+import { intercept, whileReplaced } from '../../tracer/base/patch.ts';
 import { beforeSpawn } from '../children/passOn.ts';
 import type { Internals } from '../internals.ts';
 import { BuiltInState, type IgnoredKeys } from './builtInState.ts';
@@ -37,6 +37,7 @@ export class Leftovers {
   /** The built-in modules that the program has got. */
   readonly #builtIns = new Map<string, object>();
   readonly #unnamedRoots = listUnnamedRoots();
+  readonly #postponed: (() => void)[] = [];
   #isWatching = false;
   #remembered: { readonly state: BuiltInState; readonly descriptors: string } | undefined;
 
@@ -78,9 +79,11 @@ export class Leftovers {
       ...[timers.setTimeout, timers.setImmediate].map((each) => [each, [promisify.custom]] as const),
       ...streams.map((stream) => [stream, ['_writableState', '_readableState', '_handle']] as const),
     ]);
-    // Looking at a lazy global loads its modules.
+    // The modules of lazy globals are not the program's.
     this.#isWatching = false;
-    const state = new BuiltInState({ Module, ...Object.fromEntries(this.#builtIns), ...this.#unnamedRoots }, ignoredKeys);
+    const roots = { Module, ...Object.fromEntries(this.#builtIns), ...this.#unnamedRoots };
+    this.#loadLazyGlobals();
+    const state = new BuiltInState(roots, ignoredKeys);
     this.#remembered = { state, descriptors: this.#listDescriptors() };
     this.#isWatching = true;
   }
@@ -118,8 +121,18 @@ export class Leftovers {
     return undefined;
   }
 
+  /** In Node.js 22, loading `fetch` starts to compile its parser. Only a connection needs that, which is an obstacle. */
+  #loadLazyGlobals(): void {
+    const webAssembly = Reflect.get(globalThis, 'WebAssembly') as { Module: new (bytes: unknown) => object };
+    const postpone = (bytes: unknown): Promise<object> =>
+      new Promise((resolve) => this.#postponed.push(() => resolve(new webAssembly.Module(bytes))));
+    whileReplaced(webAssembly ?? {}, 'compile', postpone, () => Object.getOwnPropertyDescriptors(globalThis));
+  }
+
   #noteObstacle(obstacle: Obstacle): void {
-    if (this.#isWatching) this.#onObstacle(obstacle);
+    if (!this.#isWatching) return;
+    this.#onObstacle(obstacle);
+    for (const compile of this.#postponed.splice(0)) compile();
   }
 }
 

@@ -117,6 +117,8 @@ export class WarmProcess {
     if (this.#hasObstacle || this.#state === 'paused') return;
     this.#hasObstacle = true;
     this.onEnd?.();
+    // Even its first run can differ from a run in a new process, which loads some built-ins later.
+    this.#parts.log.write(['warm']);
     this.#parts.log.write(['obstacle', obstacle]);
   }
 

@@ -124,9 +124,8 @@ it('prints a failure at once, and keeps it and its exit code if it is canceled w
   const folder = makeFolder({
     'store.cjs': "exports.save = () => require('node:fs').mkdir('data', () => {});",
     'app.cjs': `const fs = require('node:fs');
-const { spawnSync } = require('node:child_process');
 fs.appendFileSync(${JSON.stringify(count)}, '.');
-if (fs.statSync(${JSON.stringify(count)}).size === 4) spawnSync('sleep', ['1000']);
+if (fs.statSync(${JSON.stringify(count)}).size === 4) require('node:child_process').spawnSync('sleep', ['1000']);
 require('./store.cjs').save();
 setTimeout(() => fs.promises.stat('data'), 900);`,
   });
@@ -134,6 +133,8 @@ setTimeout(() => fs.promises.stat('data'), 900);`,
     commandLine,
     'explore',
     '--allow=sleep',
+    // So short a search has no warm process, whose failure would be repeated once more.
+    '--runs=7',
     '--jobs=1',
     '--timeout=1h',
     '--out=a.json',

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
 import { withConformanceProgram } from '../../support/scheduledRuns.ts';
+import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
 it.each(nodes)('the phases of the event loop keep their order on Node $version while many steps are delayed', async ({ path }) => {
   const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 100 } };
@@ -14,4 +15,22 @@ it.each(nodes)('the phases of the event loop keep their order on Node $version w
 it.each(nodes)('a file that a job has written has the virtual time, on Node $version', async ({ path }) => {
   const { ended, output } = await withConformanceProgram('fileTimes.mjs', path, (command) => command.run({ seed: 0, delays: {} }, false));
   expect({ ended, output }).toEqual({ ended: 0, output: '' });
+});
+
+async function exploreAll(node: string, source: string) {
+  const { stdout } = await runCli(makeFolder({ 'app.mjs': source }), 'explore', '--all', '--json', '--for=10m', '--node', node, 'app.mjs');
+  return JSON.parse(stdout);
+}
+
+it.each(nodes)('the orders of a program share a process on Node $version', async ({ path }) => {
+  const { isComplete, outcomes, freshProcesses } = await exploreAll(path, "for (const name of 'abc') setTimeout(console.log, 1, name);");
+  expect({ isComplete, outcomes: outcomes.length, freshProcesses }).toEqual({ isComplete: true, outcomes: 6 });
+});
+
+it.each(nodes)('a search that has not read a file while it was empty is not complete, on Node $version', async ({ path }) => {
+  const source = `import fs from 'node:fs/promises';
+await fs.writeFile('a', 'old');
+console.log((await Promise.all([fs.readFile('a', 'utf8'), fs.writeFile('a', 'new')]))[0] || 'empty');`;
+  const { isComplete, outcomes } = await exploreAll(path, source);
+  expect(isComplete).toBe(outcomes.some(({ output }) => output[0] === 'empty'));
 });
