@@ -12,12 +12,14 @@ export function outcomeOfRun(run: Run): RunOutcome {
     ending: endingOf(run),
     error: failure?.error ?? null,
     signature: failure?.signature ?? null,
+    message: run.deadlock === undefined ? failure?.error : undefined,
     hasTestReport: hasReportOfTests(run.output),
   };
 }
 
-function endingOf({ ended, deadlock, failure, isLeftWaiting }: Run): Ending {
+function endingOf({ ended, deadlock, failure, isLeftWaiting, livelockAt }: Run): Ending {
   if (deadlock !== undefined) return 'deadlock';
+  if (livelockAt !== undefined) return 'livelock';
   if (ended === 'timeLimit') return 'timeout';
   if (failure !== null) return 'failed';
   return isLeftWaiting ? 'waiting' : 'passed';

@@ -3,7 +3,7 @@
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
 import { faultSearchReport } from '../../report/faultSearch.ts';
-import type { Line, Paragraph } from '../../report/reportLines.ts';
+import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
 import { translateText } from '../../text/translate.ts';
 import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
@@ -50,21 +50,26 @@ export function explorationMarkdown(report: ExplorationReport): string {
 function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   const { tried, file } = report;
   const verdict = tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, tried);
-  const further = furtherSteps(report);
-  if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
+  const unsaved = report.unsaved === undefined ? [] : [unsavedLine(report.unsaved)];
+  const further = [...furtherSteps(report), ...unsaved];
   if (file === null) return [...verdict, further];
+  if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
   const text = `The run without ${tried === undefined ? 'delays' : 'faults'} was saved.`;
   return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report), ...further]];
 }
 
-function furtherSteps({ outcomes = [], fitsAllOrders, isOutputVarying }: ExplorationReport): Paragraph {
+function furtherSteps({ outcomes = [], fitsAllOrders, isOutputVarying, state }: ExplorationReport): Paragraph {
   const schedule = isOutputVarying ? null : outcomes[0]?.schedule;
   const replay = schedule && {
     text: 'Replay an outcome by its number:',
     code: `trace-concurrency replay ${quoteForShell(showPath(schedule))}`,
   };
   const all = fitsAllOrders && { text: 'This program is small. To try every order, add --all.' };
-  return [replay || [], all || []].flat().map((line) => ({ ...line, kind: 'item' }));
+  const next = state && {
+    text: 'To continue the search, add this option to the same command:',
+    code: `--continue ${quoteForShell(showPath(state))}`,
+  };
+  return [replay || [], all || [], next || []].flat().map((line) => ({ ...line, kind: 'item' }));
 }
 
 function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, { hasReset }: ExplorationReport): Paragraph {

@@ -10,7 +10,7 @@
 
 import { types } from 'node:util';
 import type { Footprints } from './footprints.ts';
-import { type Effect, kindOfFunction, type Platform } from './platform.ts';
+import { type Effect, kindOfFunction, type Platform, statefulAccessorsOf } from './platform.ts';
 
 /** A step that hands over more fields and entries than this is not understood. */
 const maxParts = 200_000;
@@ -24,6 +24,9 @@ export class Heap {
   readonly #promises = new WeakMap<object, object | null>();
   /** What the running step has handed over, with its state at that time. */
   readonly #states = new Map<object, readonly unknown[] | undefined>();
+  /** The same for the built-ins that it has passed as data. */
+  readonly #builtInStates = new Map<object, readonly unknown[]>();
+  readonly #writtenFields: { readonly holder: object; readonly key: PropertyKey; readonly before: unknown }[] = [];
   #parts = 0;
 
   constructor(footprints: Footprints, platform: Platform) {
@@ -72,8 +75,11 @@ export class Heap {
   write(holder: object, key: PropertyKey): void {
     this.read(holder, key);
     if (isExotic(holder)) return;
+    // Other built-ins read such a field without a probe, as `new Error` reads `Error.stackTraceLimit`.
+    if (this.#platform.has(holder)) this.#footprints.accessAll();
     const changesShape = key === 'length' || !Object.hasOwn(holder, key);
-    this.#footprints.access(holder, changesShape ? undefined : key, true);
+    this.#footprints.access(holder, changesShape ? undefined : key, true, changesShape);
+    if (!changesShape && this.#footprints.step > 0) this.#writtenFields.push({ holder, key, before: fieldOf(holder, key) });
   }
 
   handOver(value: unknown): void {
@@ -85,10 +91,22 @@ export class Heap {
     }
   }
 
-  /** Adds the writes of the code without probes. */
-  endStep(): void {
+  /** For a value that code without probes gets as data. If it is a built-in, that code can read and change its fields. */
+  expose(value: unknown): void {
+    const builtIn = value as object;
+    if (!this.#platform.has(value) || this.#footprints.step === 0 || this.#builtInStates.has(builtIn)) return;
+    if (statefulAccessorsOf(builtIn).length > 0) this.#footprints.accessAll();
+    this.#builtInStates.set(builtIn, stateOf(builtIn));
+  }
+
+  /** Adds the writes of the code without probes. Call it at the end of a step, and before the continuation of a join. */
+  flush(): void {
+    for (const { holder, key, before } of this.#writtenFields.splice(0))
+      if (!Object.is(before, fieldOf(holder, key))) this.#footprints.noteChange(holder, key);
     for (const [object, before] of this.#states)
       if (before !== undefined && !areEqual(before, stateOf(object))) this.#footprints.access(object, undefined, true);
+    for (const [builtIn, before] of this.#builtInStates) if (!areEqual(before, stateOf(builtIn))) this.#footprints.accessAll();
+    this.#builtInStates.clear();
     this.#states.clear();
     this.#parts = 0;
   }
@@ -121,6 +139,8 @@ export class Heap {
     if (this.#parts > maxParts) return this.#giveUp();
     this.#states.set(object, state);
     this.#footprints.access(object, undefined, false);
+    // The first part is the prototype, which is no data.
+    for (const member of state.slice(1)) this.expose(member);
     return state;
   }
 
@@ -150,7 +170,7 @@ function isExotic(object: object): boolean {
 }
 
 /** As `list.values()`, or the result of its `map`. */
-function isNativeIterator(object: object): boolean {
+export function isNativeIterator(object: object): boolean {
   const prototype: object | null = Object.getPrototypeOf(object);
   if (prototype === null || types.isProxy(prototype)) return false;
   const tag: unknown = Reflect.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
@@ -163,7 +183,7 @@ function inheritsFromProxy(object: object): boolean {
 }
 
 /** All that code without probes can see and change in the object itself. */
-function stateOf(object: object): readonly unknown[] {
+export function stateOf(object: object): readonly unknown[] {
   const state: unknown[] = [Object.getPrototypeOf(object), Object.isExtensible(object)];
   const isError = types.isNativeError(object);
   for (const key of Reflect.ownKeys(object)) {
@@ -176,6 +196,12 @@ function stateOf(object: object): readonly unknown[] {
   if (types.isDate(object)) state.push(Date.prototype.getTime.call(object));
   if (types.isAnyArrayBuffer(object) && object.byteLength > 0) state.push(Buffer.from(object).toString('latin1'));
   return state;
+}
+
+/** An accessor has no value that could stay the same. */
+function fieldOf(holder: object, key: PropertyKey): unknown {
+  const property = Reflect.getOwnPropertyDescriptor(holder, key);
+  return property !== undefined && 'value' in property ? property.value : Symbol();
 }
 
 function areEqual(before: readonly unknown[], after: readonly unknown[]): boolean {

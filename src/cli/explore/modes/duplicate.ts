@@ -5,6 +5,7 @@ import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { hasUncheckedWrites } from '../../../model/schedule/duplicationReport.ts';
 import { duplicationDetails, duplicationHeadline } from '../../../report/duplicateSearch.ts';
 import type { Paragraph } from '../../../report/reportLines.ts';
+import { unsavedLine } from '../../../report/reportLines.ts';
 import { readProgramOrCluster } from '../../arguments/readProgram.ts';
 import { findingLines } from '../../check/findingLines.ts';
 import { exitCodes } from '../../exitCodes.ts';
@@ -108,7 +109,8 @@ function asMarkdown(result: DuplicationResult): string {
   return linesAsMarkdown([[duplicationHeadline(result, findings.length)], findings, ...duplicationDetails(result), nextSteps(result)]);
 }
 
-function nextSteps({ trace, findings }: DuplicationResult): Paragraph {
+function nextSteps({ trace, findings, unsaved }: DuplicationResult): Paragraph {
+  if (unsaved !== undefined) return [unsavedLine(unsaved)];
   const path = quoteForShell(showPath(trace));
   if (findings.length === 0) return [{ text: 'Trace:', code: path }];
   return [{ text: 'See the order of the statements:', code: `trace-concurrency steps ${path} --finding 1` }];
