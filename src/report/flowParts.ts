@@ -9,8 +9,10 @@ import { tasksOfActivity } from '../analysis/attribution/owners.ts';
 import { errorBehind } from '../analysis/errors/errorBehind.ts';
 import { errorText } from '../analysis/errors/recordedErrors.ts';
 import { extentOfFlow } from '../analysis/flows/flows.ts';
+import { timeSince, uncaughtErrorOf, whyNoHandler } from '../analysis/flows/openParts.ts';
 import type { QueueWait } from '../analysis/flows/queueWaits.ts';
 import { queueWaitOf, workDuring } from '../analysis/flows/queueWaits.ts';
+import { isQueuedInMulti, isScriptMiss } from '../analysis/services/routineAnswers.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { activityCode, ownerCodes, spanCode } from '../model/codes.ts';
 import type { Send } from '../model/trace/handoffs.ts';
@@ -70,8 +72,10 @@ export function whereOf(trace: Trace, span: SpanIndex): string {
   return commandOfSpan(trace).get(span)?.service ?? threadName(trace, trace.spans.thread[span]);
 }
 
-/** `202`, `done` or `failed`. Empty for a command that succeeded. */
-export function resultOf({ spans, strings }: Trace, span: SpanIndex): string {
+/** `202`, `done` or `failed`. Empty for a command that succeeded, or has a routine answer. */
+export function resultOf(trace: Trace, span: SpanIndex): string {
+  const { spans, strings } = trace;
+  if (isScriptMiss(trace, span) || isQueuedInMulti(trace, span)) return '';
   const outcome = activityOutcomes[spans.outcome[span]];
   if (spans.status[span] > 0 && outcome !== 'unfinished') return String(spans.status[span]);
   if (isFailure(spans.kind[span], outcome)) return t('failed');
@@ -91,6 +95,13 @@ export function failureOfActivity(trace: Trace, span: SpanIndex): Failure | null
   const { spans, strings } = trace;
   const error = ownerCodes.has(spans.kind[span]) ? errorBehind(trace, span) : null;
   if (error !== null) return { text: errorText(error.facts), location: sourceLocation(trace, error.thrownAt) };
+  const uncaught = uncaughtErrorOf(trace, span);
+  if (uncaught >= 0)
+    return {
+      text: t('uncaught {0}', strings[trace.events.name[uncaught]]),
+      location: sourceLocation(trace, trace.events.source[uncaught]),
+    };
+  if (isScriptMiss(trace, span)) return null;
   const detail = hasFailed(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
   return detail === '' ? null : { text: detail, location: sourceLocation(trace, spans.source[span]) };
 }
@@ -105,14 +116,35 @@ export function waitOfSend(trace: Trace, send: Send): QueueWait | null {
 export function describeSend(trace: Trace, send: Send): string {
   const failure = send.settled?.failure ?? '';
   if (failure !== '') return t('failed with {0}', failure);
-  if (handlersOfSend(trace, send).length === 0) return t('no known handler');
+  if (handlersOfSend(trace, send).length === 0) return describeNoHandler(trace, send);
   const wait = waitOfSend(trace, send);
   return wait === null ? '' : describeQueueWait(trace, wait);
 }
 
+function describeNoHandler(trace: Trace, send: Send): string {
+  const reason = whyNoHandler(trace, send);
+  if (reason === 'omitted') return t('its handler may be among those that were not recorded');
+  const { timeNs, delayNs } = send.fact;
+  const waited = formatDuration(timeSince(trace, timeNs));
+  const state = reason === 'queued' ? t('presumably still queued after {0}', waited) : t('no known handler after {0}', waited);
+  return delayNs > 0 ? t('{0}, with a delay of {1}', state, formatDuration(delayNs)) : state;
+}
+
+/** The first line that `isWanted` accepts, or else the first one. A line that opens an object is joined with the following ones. */
+export function lineToQuote(lines: readonly string[], isWanted: (line: string) => boolean = () => true): string | undefined {
+  const at = Math.max(0, lines.findIndex(isWanted));
+  if (!/[{[]$/.test(lines[at] ?? '')) return lines[at];
+  const end = lines.findIndex((line, each) => each > at && /^[}\]]/.test(line));
+  return lines
+    .slice(at, end < 0 ? undefined : end + 1)
+    .map((line) => line.trim())
+    .join(' ');
+}
+
 export function describeQueueWait(trace: Trace, wait: QueueWait): string {
   const duration = formatDuration(wait.toNs - wait.fromNs);
-  if (wait.isRetry) return t('after {0} of back-off and queue', duration);
+  if (wait.after === 'failure') return t('after {0} of back-off and queue', duration);
+  if (wait.after === 'unfinished') return t('started {0} after the unfinished attempt', duration);
   if (wait.delayNs > 0) return t('queued {0}, including a delay of {1}', duration, formatDuration(wait.delayNs));
   const others = describeOthers(trace, wait);
   return others === null ? t('queued {0}', duration) : t('queued {0}, while its consumers worked on {1}', duration, others);
@@ -130,8 +162,15 @@ export function describeOthers(trace: Trace, wait: QueueWait): string | null {
 export function describeResponse(trace: Trace, span: SpanIndex): string {
   const { kind, status, outcome, startNs, endNs } = trace.spans;
   const hasResponded = kind[span] === spanCode.request && status[span] > 0 && outcome[span] !== activityCode.unfinished;
-  const wentOn = hasResponded && extentOfFlow(trace, span).endNs > endNs.at(span);
+  const extent = extentOfFlow(trace, span);
+  const wentOn = hasResponded && (extent.endNs > endNs.at(span) || extent.isQueued);
   return wentOn ? t('responded after {0}', formatDuration(endNs.at(span) - startNs.at(span))) : '';
+}
+
+/** Empty unless a command has an answer that looks like a failure or lacks a result. */
+export function describeRoutineAnswer(trace: Trace, span: SpanIndex): string {
+  if (isScriptMiss(trace, span)) return t('script not cached yet');
+  return isQueuedInMulti(trace, span) ? t('in MULTI') : '';
 }
 
 /** Empty unless the response of a request or an outgoing call was streamed. */

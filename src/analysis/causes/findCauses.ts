@@ -10,7 +10,7 @@ import { eventKinds, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { arrivalsIn } from '../blocks/arrivals.ts';
 import { maxBreakNs, type Point, threadOfSlice } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { decidingHop, type Hop } from './hops.ts';
+import { decidingHop, type Hop, handoffHop } from './hops.ts';
 import { arrivalStep, type ChainStep, momentOfPoint, resumeStep } from './step.ts';
 import { StepCollector } from './stepCollector.ts';
 
@@ -35,7 +35,7 @@ export function findCauses(trace: Trace, start: Point): CauseChain {
   const { steps } = collector;
   let point = start;
   for (let hops = 0; hops < maxHops; hops++) {
-    const hop = decidingHop(trace, point);
+    const hop = handoffHop(trace, point) ?? decidingHop(trace, point);
     collector.enter(point, hop?.to.atNs ?? trace.slices.startNs.at(point.block));
     if (hop === undefined) return { steps, end: endWithoutCause(trace, point.block), block: point.block };
     const end = followHop(trace, collector, hop);

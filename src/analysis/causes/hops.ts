@@ -1,5 +1,6 @@
 // Hops: the edges of the graph of waits that lead to a moment within a block.
 
+import { eventCode, transportCode } from '../../model/codes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { arrivalsIn, originOf } from '../blocks/arrivals.ts';
@@ -29,6 +30,14 @@ export function hopsInto(trace: Trace, { block, atNs }: Point): readonly Hop[] {
     return [{ ...dependency, what, to: { block, atNs: isArrival ? events.timeNs.at(dependency.event) : startNs } }];
   });
   return [...arrived.reverse(), ...others].sort((a, b) => b.atNs - a.atNs);
+}
+
+/** From the send of the job or message whose handler has last started in the block. Its library's reads only lead to the broker. */
+export function handoffHop(trace: Trace, point: Point): Hop | undefined {
+  const { kind, detail } = trace.events;
+  const isHandoff = (event: number): boolean => kind[event] === eventCode.receive && detail[event] === transportCode.broker;
+  const last = arrivalsIn(trace, point.block, point.atNs + 1).findLast(isHandoff);
+  return last === undefined ? undefined : hopsInto(trace, point).find(({ event }) => event === last);
 }
 
 /** The hop that made the code run. A message in a queue is the cause of its handler, although the previous handler ended later. */

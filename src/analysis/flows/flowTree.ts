@@ -1,6 +1,7 @@
 // Reduces the waterfall of an activity to its flow: the activities, commands and sends, without the calls between them.
 
 import { spanCode } from '../../model/codes.ts';
+import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -27,6 +28,9 @@ export interface FlowPart extends Branch {
   readonly parent: FlowPart | null;
 }
 
+/** A batch can have thousands. */
+const maxSendsBefore = 5;
+
 /** In preorder. O(its work). */
 export function partsOfFlow(trace: Trace, span: SpanIndex): readonly FlowPart[] {
   const parts: FlowPart[] = [];
@@ -42,6 +46,12 @@ export function partsOfFlow(trace: Trace, span: SpanIndex): readonly FlowPart[] 
     parts.push(path[depth]);
   }
   return parts;
+}
+
+/** The known sends of a job or a handler that starts a flow. No activity has them, so they are shown with this one. */
+export function sendsBefore(trace: Trace, first: SpanIndex): readonly Send[] {
+  const causes = causeOfActivity(trace, first) < 0 ? causesOfActivity(trace, first) : [];
+  return causes.flatMap(({ send }) => send ?? []).slice(0, maxSendsBefore);
 }
 
 /** The lines that the code of an activity has printed, in their order. */

@@ -6,28 +6,42 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { activitiesCausedBy, causeOfActivity, otelSpansBelow } from '../attribution/caused.ts';
+import { sendsOfActivity } from '../attribution/handoffs.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { seenUntil } from '../traceEnd.ts';
+import { awaitsRetry, isCutOff, isUnfinished, whyNoHandler } from './openParts.ts';
 
 export interface FlowExtent {
   /** The end of its last request, job or handler. */
   readonly endNs: Nanoseconds;
   /** Whether one of them failed for good. An attempt whose retry follows does not count. */
   readonly hasFailed: boolean;
+  /** Whether an attempt failed and was to be retried. */
+  readonly hasFailedAttempt: boolean;
+  /** Whether an attempt never ended, and a later one took its place. */
+  readonly hasCutAttempt: boolean;
+  /** Whether one of them never ended, and nothing took its place. */
+  readonly isUnfinished: boolean;
+  /** Whether a job still waits for its first or next attempt. */
+  readonly isQueued: boolean;
   /** Whether it has a job or a handler besides its first activity. */
   readonly hasHandlers: boolean;
 }
 
-/** The first activities of all flows: the failed ones, and then the slowest first. O(activities log activities). */
+/** The first activities of all flows: the failed, unfinished and queued ones, and then the slowest first. O(activities log activities). */
 export const flowsOf: (trace: Trace) => readonly SpanIndex[] = oncePerTrace((trace) => {
   const firsts = activitiesOf(trace).flatMap((own) => own.filter((span) => causeOfActivity(trace, span) < 0));
   const ranked = [...firsts, ...otelSpansBelow(trace, -1)].map((span) => ({
     span,
-    hasFailed: extentOfFlow(trace, span).hasFailed,
+    rank: rankOf(extentOfFlow(trace, span)),
     ns: durationOfFlow(trace, span),
   }));
-  return ranked.sort((a, b) => Number(b.hasFailed) - Number(a.hasFailed) || b.ns - a.ns || a.span - b.span).map(({ span }) => span);
+  return ranked.sort((a, b) => a.rank - b.rank || b.ns - a.ns || a.span - b.span).map(({ span }) => span);
 });
+
+function rankOf({ hasFailed, isUnfinished, isQueued }: FlowExtent): number {
+  return [hasFailed, isUnfinished, isQueued, true].indexOf(true);
+}
 
 /** The first activity of the flow that has this one. A batch belongs to several flows, and gets that of its first item. */
 export function firstOfFlow(trace: Trace, span: SpanIndex): SpanIndex {
@@ -75,9 +89,15 @@ function joinExtents(trace: Trace, span: SpanIndex, caused: readonly SpanIndex[]
   const below = caused.flatMap((each) => extentsOf(trace).get(each) ?? []);
   // A test that passes can expect its requests and jobs to fail.
   const hasFailedBelow = kind[span] !== spanCode.test && below.some(({ hasFailed }) => hasFailed);
+  const isOpen = isUnfinished(trace, span);
+  const hasQueued = awaitsRetry(trace, span) || sendsOfActivity(trace, span).some((send) => whyNoHandler(trace, send) === 'queued');
   return {
     endNs: below.reduce((latest, { endNs }) => Math.max(latest, endNs), endOfActivity(trace, span)),
     hasFailed: outcome[span] === activityCode.failed || hasFailedBelow,
+    hasFailedAttempt: outcome[span] === activityCode.retried || below.some((each) => each.hasFailedAttempt),
+    hasCutAttempt: (isCutOff(trace, span) && !isOpen) || below.some((each) => each.hasCutAttempt),
+    isUnfinished: isOpen || below.some((each) => each.isUnfinished),
+    isQueued: hasQueued || below.some((each) => each.isQueued),
     hasHandlers: caused.some((each) => handlerCodes.has(kind[each])) || below.some(({ hasHandlers }) => hasHandlers),
   };
 }

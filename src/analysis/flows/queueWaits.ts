@@ -1,5 +1,6 @@
 // Finds how long a job or a message waited for its handler, and what its consumers did meanwhile.
 
+import { activityCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { HandoffKind } from '../../model/kinds/handoffKinds.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -15,8 +16,8 @@ import { endOfActivity } from './flows.ts';
 export interface QueueWait extends TimeRange {
   /** The job or handler that started at its end. */
   readonly span: SpanIndex;
-  /** Whether it follows a failed attempt, and so includes the back-off. */
-  readonly isRetry: boolean;
+  /** What it follows. After a `failure`, it includes the back-off. After an attempt that was `unfinished`, no back-off is known. */
+  readonly after: 'send' | 'failure' | 'unfinished';
   /** The part of it that the sender asked for. */
   readonly delayNs: Nanoseconds;
 }
@@ -38,12 +39,19 @@ export function queueWaitOf(trace: Trace, span: SpanIndex, send?: Send): QueueWa
   const [cause] = causesOfActivity(trace, span);
   if (cause === undefined || !hasQueue(cause.received.handoff)) return null;
   const toNs = trace.spans.startNs.at(span);
-  const isRetry = previousAttemptOf(trace, span) >= 0;
+  const after = startOfWait(trace, span);
+  const isRetry = after !== 'send';
   const isFirstOfSend = send !== undefined && !isRetry && cause.received.attempt <= 1;
   const fromNs = isFirstOfSend ? Math.min(send.fact.timeNs, toNs) : queuedSinceNs(trace, span);
   if (fromNs === null) return null;
   const delayNs = isRetry ? 0 : ((send ?? cause.send)?.fact.delayNs ?? 0);
-  return { span, fromNs, toNs, isRetry, delayNs: Math.min(delayNs, toNs - fromNs) };
+  return { span, fromNs, toNs, after, delayNs: Math.min(delayNs, toNs - fromNs) };
+}
+
+function startOfWait(trace: Trace, span: SpanIndex): QueueWait['after'] {
+  const previous = previousAttemptOf(trace, span);
+  if (previous < 0) return 'send';
+  return trace.spans.outcome[previous] === activityCode.unfinished ? 'unfinished' : 'failure';
 }
 
 /** How many other handlers of its channel ran during a wait, and how many of them ever ran concurrently. O(log handlers). */

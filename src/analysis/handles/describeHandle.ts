@@ -2,6 +2,8 @@
 
 import type { HandleKind } from '../../model/kinds/handleKinds.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import type { OpenHandle } from './openHandles.ts';
 
 const labels: Readonly<Record<HandleKind, TranslatableText>> = {
@@ -26,8 +28,20 @@ const servicesByPort: ReadonlyMap<string, string> = new Map([
   ['27017', 'MongoDB'],
 ]);
 
-export function labelOf({ kind, port, packageName }: Pick<OpenHandle, 'kind' | 'port' | 'packageName'>): TranslatableText {
-  if (packageName) return translatableText('{0} of the package {1}', labelOf({ kind, port }), packageName);
+/** By port: the service whose commands were decoded there. */
+const decodedServices = oncePerTrace(
+  ({ commands = [], strings }) =>
+    new Map(
+      Array.from(
+        Map.groupBy(commands, ({ peer }) => peer),
+        ([peer, [{ service }]]) => [strings[peer].split(':').at(-1), service],
+      ),
+    ),
+);
+
+export function labelOf(trace: Trace, { kind, port, packageName }: Pick<OpenHandle, 'kind' | 'port' | 'packageName'>): TranslatableText {
+  if (packageName) return translatableText('{0} of the package {1}', labelOf(trace, { kind, port }), packageName);
   if (port === '') return labels[kind];
-  return translatableText('a connection to port {0}', servicesByPort.has(port) ? `${port} (${servicesByPort.get(port)})` : port);
+  const service = decodedServices(trace).get(port) ?? servicesByPort.get(port);
+  return translatableText('a connection to port {0}', service === undefined ? port : `${port} (${service})`);
 }

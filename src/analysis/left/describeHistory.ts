@@ -25,19 +25,19 @@ export function historiesAtLine(trace: Trace, isLine: (location: SourceLocation)
     count: count + ofCommands.count,
     things: [
       ...ofCommands.things,
-      ...things.map((thing) => ({ kind: thing.kind, title: titles[thing.kind](thing), steps: describeSteps(trace, thing) })),
+      ...things.map((thing) => ({ kind: thing.kind, title: titles[thing.kind](thing, trace), steps: describeSteps(trace, thing) })),
     ].slice(0, maxThings),
   };
 }
 
-const titles: Readonly<Record<ThingKind, (thing: Thing) => TranslatableText>> = {
+const titles: Readonly<Record<ThingKind, (thing: Thing, trace: Trace) => TranslatableText>> = {
   stream: ({ name }) => translatableText('A stream ({0})', name || '?'),
   listeners: (thing) => translatableText('The listeners for {0}', eventOn(thing)),
   child: (thing) => translatableText('The child process {0}', programOf(thing)),
   timer: ({ name }) => (name === 'timer' || name === 'interval' ? translatableText('A timer') : translatableText('A timer of {0}', name)),
   file: ({ name }) => translatableText('The file {0}', baseName(name)),
   lock: ({ name }) => translatableText('The lock of {0}', name),
-  handles: ({ name, detail }) => translatableText('Handles: {0}', labelOf({ kind: name as HandleKind, port: detail })),
+  handles: ({ name, detail }, trace) => translatableText('Handles: {0}', labelOf(trace, { kind: name as HandleKind, port: detail })),
   generator: ({ name }) => translatableText('The generator {0}', name),
   table: ({ name }) => translatableText('The table {0}', name),
 };

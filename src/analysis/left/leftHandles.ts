@@ -63,7 +63,7 @@ function keptOpen({ trace, timeOf, hasThings, atNs }: Moment): readonly Left[] {
   return groupByLine(open, ({ location }) => location).map(([location, { 0: first, length: count }]) => ({
     kind: 'handle',
     count,
-    message: translatableText('The process is kept open by {0}.', labelOf(first)),
+    message: translatableText('The process is kept open by {0}.', labelOf(trace, first)),
     location,
     related:
       first.caller === null || first.caller.line === location.line

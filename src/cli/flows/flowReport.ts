@@ -6,7 +6,9 @@ import { causesOfActivity, handlersOfSend, sendsOf, sendsOfActivity } from '../.
 import { durationOfFlow, endOfActivity, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { flowsWith, outputOfActivity, partsOfFlow, placeOfActivity } from '../../analysis/flows/flowTree.ts';
+import { timeSince, whyNoHandler } from '../../analysis/flows/openParts.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
+import { isScriptMiss } from '../../analysis/services/routineAnswers.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -64,7 +66,7 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
     queuedNs: wait && wait.toNs - wait.fromNs,
     basis,
     place: failure?.location ?? placeOfActivity(trace, span),
-    error: failure?.text ?? null,
+    error: failure?.text ?? (isScriptMiss(trace, span) ? 'NOSCRIPT' : null),
     output: [...outputOfActivity(trace, span)],
     children: [],
   };
@@ -82,7 +84,7 @@ function reportLoneSend(trace: Trace, { item, basis }: FlowPart): Activity | nul
     outcome: error === null ? 'unknown' : 'failed',
     startNs: fact.timeNs,
     durationNs: (settled ?? fact).timeNs - fact.timeNs,
-    queuedNs: null,
+    queuedNs: whyNoHandler(trace, send) === 'queued' ? timeSince(trace, fact.timeNs) : null,
     basis,
     place: sourceLocation(trace, fact.source),
     error,

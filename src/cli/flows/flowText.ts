@@ -1,26 +1,30 @@
 // Prints flows: as a list with a line for each, and as trees.
 
-import { hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
-import { durationOfFlow, endOfActivity, extentOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
+import { durationOfFlow, endOfActivity, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
-import { outputOfActivity, partsOfFlow, placeOfActivity } from '../../analysis/flows/flowTree.ts';
+import { outputOfActivity, partsOfFlow, placeOfActivity, sendsBefore } from '../../analysis/flows/flowTree.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
 import { servedCodes } from '../../model/codes.ts';
+import type { Basis } from '../../model/trace/attribution.ts';
+import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import {
   describeQueueWait,
   describeResponse,
+  describeRoutineAnswer,
   describeSend,
   describeStream,
   failureOfActivity,
+  lineToQuote,
   resultOf,
   titleOfActivity,
   titleOfSend,
   whereOf,
 } from '../../report/flowParts.ts';
+import { describeCutOff, remarksOnFlow, resultOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
 import { cutEnd, printable, widthOf } from '../terminal/printable.ts';
@@ -55,13 +59,17 @@ export function flowTree(trace: Trace, span: SpanIndex, style: TextStyle, match 
   const parts = partsOfFlow(trace, span);
   const contains = createMatcher(match);
   const prefixes = prefixesOf(parts);
+  const before = sendsBefore(trace, span).map((send) => sendCells(trace, send, 'recorded', style));
   const rows = parts.slice(0, maxParts).map((part, at): Cells => {
-    const [title, ...rest] = part.item.kind === 'send' ? sendCells(trace, part, style) : activityCells(trace, part, style, contains);
-    return [`${prefixes[at]}${title}`, ...rest];
+    const { item, basis } = part;
+    const [title, ...rest] =
+      item.kind === 'send' ? sendCells(trace, sendsOf(trace)[item.index]!, basis, style) : activityCells(trace, part, style, contains);
+    const below = at === 0 ? '└ ' : '  ';
+    return [`${before.length === 0 ? '' : below}${prefixes[at]}${title}`, ...rest];
   });
   const summary = sentencesOnFlow(trace, parts).join(' ');
   return [
-    ...alignedLines(rows, style),
+    ...alignedLines([...before, ...rows], style),
     ...moreLines(parts.length - maxParts, style),
     ...(summary === '' ? [] : ['', ...wrap(printable(summary), style.width)]),
   ];
@@ -76,18 +84,17 @@ export function describeNoFlows(trace: Trace, match: string | undefined): string
 function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
   const activities = partsOfFlow(trace, span).flatMap(({ item }) => (item.kind === 'span' ? [item.index] : []));
   const further = activities.slice(1).filter((each) => servedCodes.has(trace.spans.kind[each]!));
-  const failed = [span, ...further].findLast((each) => hasFailed(trace, each));
-  const hasFlowFailed = extentOfFlow(trace, span).hasFailed;
+  const failed = [span, ...further].findLast((each) => failureOfActivity(trace, each) !== null);
   const remarks = [
     describeResponse(trace, span),
-    failed === undefined || hasFlowFailed ? '' : 'a failed attempt',
+    ...remarksOnFlow(trace, span),
     failed === undefined ? '' : describeFailure(trace, failed, style),
-    quote(activities.flatMap((each) => outputOfActivity(trace, each))[0]),
+    quote(lineToQuote(activities.flatMap((each) => outputOfActivity(trace, each)))),
   ];
   return [
     `${titleOfActivity(trace, span, false)}${further.length === 0 ? '' : ` +${formatCount(further.length)}`}`,
     whereOf(trace, span),
-    hasFlowFailed && !hasFailed(trace, span) ? 'failed' : resultOf(trace, span),
+    resultOfFlow(trace, span),
     formatDuration(durationOfFlow(trace, span)),
     joinRemarks(remarks),
   ];
@@ -98,16 +105,18 @@ function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains:
   const isFirst = part.parent === null;
   const wait = queueWaitOf(trace, span, part.send);
   // The send above it has the wait of its first handler.
-  const hasOwnWait = wait !== null && (part.send === undefined || handlersOfSend(trace, part.send)[0] !== span);
+  const send = isFirst ? sendsBefore(trace, span)[0] : part.send;
+  const hasOwnWait = wait !== null && (send === undefined || handlersOfSend(trace, send)[0] !== span);
   const output = outputOfActivity(trace, span);
   const failure = describeFailure(trace, span, style);
   const remarks = [
     part.basis === 'presumed' ? 'presumed' : '',
     isFirst ? describeResponse(trace, span) : '',
     hasOwnWait ? describeQueueWait(trace, wait) : '',
-    failure,
+    failure || describeCutOff(trace, span),
+    describeRoutineAnswer(trace, span),
     describeStream(trace, span),
-    quote(output.find(contains) ?? output[0]),
+    quote(lineToQuote(output, contains)),
     failure === '' ? formatLocation(placeOfActivity(trace, span), style) : '',
   ];
   const ns = isFirst ? durationOfFlow(trace, span) : endOfActivity(trace, span) - trace.spans.startNs.at(span);
@@ -115,8 +124,7 @@ function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains:
   return [title, whereOf(trace, span), resultOf(trace, span), formatDuration(ns), joinRemarks(remarks)];
 }
 
-function sendCells(trace: Trace, { item, basis }: FlowPart, style: TextStyle): Cells {
-  const send = sendsOf(trace)[item.index]!;
+function sendCells(trace: Trace, send: Send, basis: Basis, style: TextStyle): Cells {
   const place = formatLocation(sourceLocation(trace, send.fact.source), style);
   return [
     titleOfSend(send),

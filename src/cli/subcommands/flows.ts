@@ -17,10 +17,11 @@ import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
 const help = `Usage: trace-concurrency flows [TRACE] [--match TEXT] [--json]
 
-Lists the flows of a trace, the failed and the slowest first. A flow is a
-request, job or test with all that it has caused, in any process: its jobs with
-their time in the queue and their attempts, the handlers of its messages and
-remote calls, and their commands. It also prints the tree of the first flow.
+Lists the flows of a trace: first those that failed or have not ended, then the
+slowest. A flow is a request, job or test with all that it has caused, in any
+process: its jobs with their time in the queue and their attempts, the handlers
+of its messages and remote calls, and their commands. It also prints the tree of
+the first flow.
 
   --match TEXT   Print the tree of each flow in which a name or a printed line
                  contains this text

@@ -17,9 +17,10 @@ export function flowLines(trace: Trace, path: string, style: TextStyle): readonl
   if (flows.length === 0) return [];
   const slowest = flows.reduce((most, span) => (durationOfFlow(trace, span) > durationOfFlow(trace, most) ? span : most));
   const title = [titleOfActivity(trace, slowest, false), describeResponse(trace, slowest)].filter(Boolean).join(', which ');
-  const lead = `The slowest flow with jobs or handlers took ${formatDuration(durationOfFlow(trace, slowest))}: ${title}.`;
+  const sentences = describeFlowTime(trace, partsOfFlow(trace, slowest));
+  const time = sentences.join(' ') || `It took ${formatDuration(durationOfFlow(trace, slowest))}.`;
   return [
-    ...indented([lead, ...describeFlowTime(trace, partsOfFlow(trace, slowest))].join(' '), style),
+    ...indented(`The slowest flow with jobs or handlers is ${title}. ${time}`, style),
     ...nextStepLines({ label: 'Flows', command: commandOn(path, 'flows') }, style),
   ];
 }

@@ -12,7 +12,7 @@ import { itemKey } from './rowKey.ts';
 import type { FindingMarks, LaneCalls, RowLayout, RowOptions, SwimLanes, ViewHeight } from './rowLayout.ts';
 
 export type ChosenRow =
-  | { readonly kind: 'heading'; readonly label: string; readonly facts?: string; readonly note?: string }
+  | { readonly kind: 'heading'; readonly label: string; readonly facts?: string; readonly note?: string; readonly startsBlock?: boolean }
   | { readonly kind: 'thread'; readonly thread: ThreadIndex }
   | ChosenSend
   | ChosenItem;

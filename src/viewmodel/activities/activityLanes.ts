@@ -24,7 +24,7 @@ import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { describeNoWork } from '../detail/describeWork.ts';
 import type { TraceOrigin } from '../overview.ts';
-import { summaryRows, withFlow } from '../own/flowRows.ts';
+import { rowsOfSendsBefore, summaryRows, withFlow } from '../own/flowRows.ts';
 import type { ItemRow } from '../own/rowParts.ts';
 import { workRows } from '../own/workRows.ts';
 import { durationText, statusOf } from '../table/cells.ts';
@@ -112,7 +112,13 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
   if (!isUnfolded) return [lane];
   const below = workRows(index, work!, toggled, maxWorkRows);
   const note = noteOnWork(trace, span, below.count);
-  return [lane, ...below.rows, ...summaryRows(trace, span), ...(note === null ? [] : [{ kind: 'heading', label: '', note } as const])];
+  return [
+    lane,
+    ...rowsOfSendsBefore(index, span, 1),
+    ...below.rows,
+    ...summaryRows(trace, span),
+    ...(note === null ? [] : [{ kind: 'heading', label: '', note } as const]),
+  ];
 }
 
 function noteOnWork(trace: Trace, span: SpanIndex, count: number): string | null {

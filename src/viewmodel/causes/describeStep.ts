@@ -13,6 +13,7 @@ import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { transportCode } from '../../model/codes.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
 import type { EventIndex, SliceIndex } from '../../model/trace/indexes.ts';
@@ -127,7 +128,9 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: ChainSt
   if (isAccept(trace, event))
     return { ...own, text: t('connection from {0} to {1}', threadName(trace, from.thread), receiverText(index, from.atNs, to)) };
   if (own.select.kind !== 'message') return own;
-  const receiver = cause < 0 ? threadName(trace, to.thread) : receiverText(index, from.atNs, to);
+  // A job waits in its queue, whatever its worker's thread does.
+  const isQueued = trace.messages.transport[own.select.index] === transportCode.broker;
+  const receiver = cause < 0 || isQueued ? threadName(trace, to.thread) : receiverText(index, from.atNs, to);
   if (messageBases[trace.messages.basis[own.select.index]] === 'key') {
     const peer = peerName(trace, trace.messages.peer[own.select.index]);
     return { ...own, text: t('{0} reached {1} through {2}, linked by its key', messageTitle(trace, own.select.index), receiver, peer) };

@@ -14,7 +14,7 @@ import type { OpenTrace } from '../openTrace.ts';
 import { canAskWhy } from '../values/symptoms.ts';
 import { describeCounter } from './describeCounter.ts';
 import { describeEvent } from './describeEvent.ts';
-import { flowOfEvent } from './describeFlow.ts';
+import { flowOfEvent, sendsOfTask } from './describeFlow.ts';
 import { describeLane } from './describeLane.ts';
 import { describeMessage } from './describeMessage.ts';
 import { activityLead, describeSpan } from './describeSpan.ts';
@@ -39,6 +39,7 @@ export function describe(context: OpenTrace, selection: Selection, findings: Fin
     ...(selection.kind === 'span' && context.index.trace.spans.lane[selection.index] >= 0
       ? activityLead(context.index, selection.index)
       : []),
+    ...(selection.kind === 'task' ? sendsOfTask(context.index.trace, selection.index) : []),
     ...(selection.kind === 'event' ? flowOfEvent(context.index.trace, selection.index) : []),
   ];
   return { ...description, ...valueFacts(context.index, selection), lead, vectorClock, plain: plainDetail(description, vectorClock) };

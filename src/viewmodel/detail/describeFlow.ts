@@ -1,17 +1,18 @@
-// The lines of the details that place an activity or a printed line in its flow.
+// The lines of the details that place an activity, a sending call or a printed line in its flow.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { causeOfActivity } from '../../analysis/attribution/caused.ts';
-import { causesOfActivity } from '../../analysis/attribution/handoffs.ts';
+import { causesOfActivity, handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { remoteOwnerAt } from '../../analysis/attribution/remoteOwners.ts';
-import { durationOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
+import { durationOfFlow, extentOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
 import { partsOfFlow } from '../../analysis/flows/flowTree.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { eventCode } from '../../model/codes.ts';
-import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Phrase } from '../../protocol/selection.ts';
-import { describeQueueWait } from '../../report/flowParts.ts';
+import { describeQueueWait, describeSend, titleOfSend } from '../../report/flowParts.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -38,8 +39,23 @@ export function flowOfEvent(trace: Trace, event: EventIndex): Phrase[][] {
   return owner !== null && hasFlow(trace, firstShown(trace, owner.span)) ? linkToFlow(trace, owner.span) : [];
 }
 
+/** What has become of the jobs and messages that a call has sent. */
+export function sendsOfTask(trace: Trace, task: TaskIndex): Phrase[][] {
+  const sends = sendsByTask(trace).get(task) ?? [];
+  const lines = sends.slice(0, maxCauses).flatMap((send) => {
+    const text = [titleOfSend(send), describeSend(trace, send)].filter(Boolean).join(': ');
+    const handler = handlersOfSend(trace, send).at(-1);
+    return [[{ text }], ...(handler === undefined ? [] : [translatePhrases('{0} received it.', linkTo(trace, handler))])];
+  });
+  return sends.length > maxCauses ? [...lines, [{ text: t('… {0} more', formatCount(sends.length - maxCauses)) }]] : lines;
+}
+
+const sendsByTask = oncePerTrace((trace) => Map.groupBy(sendsOf(trace), ({ fact }) => fact.task));
+
 function linkToFlow(trace: Trace, span: SpanIndex): Phrase[][] {
   const first = firstOfFlow(trace, span);
+  const { isUnfinished, isQueued } = extentOfFlow(trace, first);
+  if (isUnfinished || isQueued) return [translatePhrases('It is a part of the flow {0}, which has not ended.', linkTo(trace, first))];
   return [
     translatePhrases('It is a part of the flow {0}, which took {1}.', linkTo(trace, first), formatDuration(durationOfFlow(trace, first))),
   ];

@@ -1,12 +1,15 @@
 // Gives the rows of a waterfall what a flow needs: where each part ran, its result, its waits in queues, and the rows of sends.
 
 import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
+import { positionOfSend } from '../../analysis/attribution/caused.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import type { Branch } from '../../analysis/attribution/waterfall.ts';
 import { durationOfFlow, endOfActivity, extentOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
-import { outputOfActivity, partsOfFlow } from '../../analysis/flows/flowTree.ts';
+import { outputOfActivity, partsOfFlow, sendsBefore } from '../../analysis/flows/flowTree.ts';
+import { timeSince, whyNoHandler } from '../../analysis/flows/openParts.ts';
 import type { QueueWait } from '../../analysis/flows/queueWaits.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
+import { isScriptMiss } from '../../analysis/services/routineAnswers.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import type { Row, RowCaption } from '../../layout/geometry.ts';
 import type { ChosenRow } from '../../layout/rows/ownRows.ts';
@@ -22,18 +25,20 @@ import type { Nanoseconds } from '../../model/units.ts';
 import {
   describeQueueWait,
   describeResponse,
+  describeRoutineAnswer,
   describeSend,
   describeStream,
   failureOfActivity,
+  lineToQuote,
   resultOf,
   titleOfActivity,
   titleOfSend,
   waitOfSend,
   whereOf,
 } from '../../report/flowParts.ts';
+import { describeCutOff, remarksOnFlow, resultOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
 import { captionOf } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
@@ -43,15 +48,19 @@ import { withBasis } from './rowParts.ts';
 /** A flow nests deeper than the calls of one request, and its labels are wider. */
 const maxLevel = 12;
 const maxQuoted = 60;
+/** A line of a note, which fits beside the labels and the details in a window of 1280 pixels. */
+const noteLine = /\S.{0,71}(?=\s|$)|\S+/g;
 
 export function levelInFlow(depth: number): number {
   return Math.min(depth, maxLevel);
 }
 
-/** Whether an activity is a job or a handler, or has caused one. */
+/** Whether an activity is a job or a handler, has caused one, or has queued one. */
 export function hasFlow(trace: Trace, span: SpanIndex): boolean {
   const kind = trace.spans.kind[span];
-  return ownerCodes.has(kind) && showsFlows(trace) && (handlerCodes.has(kind) || extentOfFlow(trace, span).hasHandlers);
+  if (!ownerCodes.has(kind) || !showsFlows(trace)) return false;
+  const { hasHandlers, isQueued } = extentOfFlow(trace, span);
+  return handlerCodes.has(kind) || hasHandlers || isQueued;
 }
 
 /** The activity whose waterfall shows this one: the first of its flow if that has jobs or handlers, or else itself. */
@@ -66,17 +75,18 @@ export function withFlow(index: TraceIndex, lane: ItemRow, span: SpanIndex, work
   const { trace } = index;
   const row = { ...lane, where: whereOf(trace, span) };
   if (!hasFlow(trace, span)) return row;
-  const { endNs, hasFailed } = extentOfFlow(trace, span);
+  const { endNs, hasFailed, isUnfinished, isQueued } = extentOfFlow(trace, span);
   const further = work?.filter(({ item }) => item.kind === 'span' && servedCodes.has(trace.spans.kind[item.index])).length ?? 0;
   const caption = captionInFlow(index, span, queueWaitOf(trace, span), lane.caption?.text);
   const rest = endNs > caption.bar.toNs ? [{ fromNs: caption.bar.toNs, toNs: endNs }] : [];
-  const hasFailedLater = hasFailed && !isFailedActivity(trace, span);
+  const isOpen = (isUnfinished || isQueued) && !hasFailed;
+  const text = [...remarksOnFlow(trace, span), caption.text].filter(Boolean).join(' · ');
   return {
     ...row,
     label: `${titleOfActivity(trace, span, false)}${further === 0 ? '' : ` +${formatCount(further)}`}`,
     facts: formatDuration(durationOfFlow(trace, span)),
-    result: hasFailedLater ? { text: t('failed'), isFailure: true, isRefusal: false } : resultInFlow(trace, span),
-    caption: { ...caption, lines: [...(caption.lines ?? []), ...rest] },
+    result: { text: resultOfFlow(trace, span), isFailure: hasFailed, isRefusal: isOpen },
+    caption: { ...caption, text, lines: [...(caption.lines ?? []), ...rest] },
   };
 }
 
@@ -89,7 +99,11 @@ export function inFlow(index: TraceIndex, row: ItemRow, { item, depth, send }: B
   const own = { ...row, level, where: whereOf(trace, span), result: resultInFlow(trace, span) };
   if (trace.spans.kind[span] === spanCode.outgoing) return own;
   const label = titleOfActivity(trace, span, send !== undefined);
-  if (!servedCodes.has(trace.spans.kind[span])) return { ...own, label };
+  if (!servedCodes.has(trace.spans.kind[span])) {
+    const text = describeRoutineAnswer(trace, span);
+    const bar = { fromNs: trace.spans.startNs.at(span), toNs: endOfSpan(index, span) };
+    return { ...own, label, ...(text !== '' && { caption: { text, bar } }) };
+  }
   // The row of the send has the wait of its first handler.
   const wait = send !== undefined && handlersOfSend(trace, send)[0] === span ? null : queueWaitOf(trace, span, send);
   return { ...own, label, caption: captionInFlow(index, span, wait), ...(calls.length > 0 && { calls: { tasks: calls, fromNs: 0 } }) };
@@ -98,7 +112,10 @@ export function inFlow(index: TraceIndex, row: ItemRow, { item, depth, send }: B
 /** Equal sends share a row, which has the longest of their waits. */
 export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], depth: number): SendRow {
   const sends = branches.map(({ item }) => sendsOf(trace)[item.index]);
-  const waitedUntil = (send: Send): Nanoseconds => waitOfSend(trace, send)?.toNs ?? send.fact.timeNs;
+  const waitedUntil = (send: Send): Nanoseconds => {
+    const { timeNs } = send.fact;
+    return whyNoHandler(trace, send) === 'queued' ? timeNs + timeSince(trace, timeNs) : (waitOfSend(trace, send)?.toNs ?? timeNs);
+  };
   const longest = sends.reduce((most, send) => (waitedUntil(send) - send.fact.timeNs > waitedUntil(most) - most.fact.timeNs ? send : most));
   const bar = { fromNs: longest.fact.timeNs, toNs: waitedUntil(longest) };
   const handlers = sends.flatMap((send) => handlersOfSend(trace, send));
@@ -118,26 +135,40 @@ export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], dept
   };
 }
 
-/** The sentences below a flow, each on a row. */
+/** The sends that have started a flow. */
+export function rowsOfSendsBefore(index: TraceIndex, span: SpanIndex, depth: number): readonly SendRow[] {
+  return sendsBefore(index.trace, span).map((send) =>
+    sendRow(index, [{ item: { kind: 'send', index: positionOfSend(index.trace, send) }, depth, basis: 'recorded' }], depth),
+  );
+}
+
+/** The sentences below a flow. Each starts a row. */
 export function summaryRows(trace: Trace, span: SpanIndex): readonly ChosenRow[] {
   const sentences = hasFlow(trace, span) ? sentencesOnFlow(trace, partsOfFlow(trace, span)) : [];
-  return sentences.map((note) => ({ kind: 'heading', label: '', note }));
+  const lines = sentences.flatMap((sentence) => sentence.match(noteLine) ?? []);
+  return lines.map((note, at) => ({ kind: 'heading', label: '', note, startsBlock: at === 0 }));
 }
 
 function resultInFlow(trace: Trace, span: SpanIndex): NonNullable<Row['result']> {
-  return { text: resultOf(trace, span), isFailure: isFailedActivity(trace, span), isRefusal: false };
+  return { text: resultOf(trace, span), isFailure: isFailedActivity(trace, span) && !isScriptMiss(trace, span), isRefusal: false };
 }
 
 /** `usual`: the text if there is nothing else to say. */
 function captionInFlow(index: TraceIndex, span: SpanIndex, wait: QueueWait | null, usual = ''): RowCaption {
   const { trace } = index;
   const bar = { fromNs: trace.spans.startNs.at(span), toNs: endOfSpan(index, span) };
-  const lines = wait === null ? [] : [{ fromNs: wait.fromNs, toNs: wait.toNs, isDashed: wait.isRetry }];
+  const lines = wait === null ? [] : [{ fromNs: wait.fromNs, toNs: wait.toNs, isDashed: wait.after === 'failure' }];
   const error = errorCaption(trace, span) || failureOfActivity(trace, span)?.text;
   if (error !== undefined) return { bar, lines, text: error, isError: true };
   if (giveUpMarksOf(trace).span.has(span)) return { ...captionOf(index, span, []), lines };
-  const [printed] = outputOfActivity(trace, span);
+  const printed = lineToQuote(outputOfActivity(trace, span));
   const quoted = printed !== undefined && `“${printed.length > maxQuoted ? `${printed.slice(0, maxQuoted)}…` : printed}”`;
-  const texts = [describeResponse(trace, span), wait && describeQueueWait(trace, wait), describeStream(trace, span), quoted];
+  const texts = [
+    describeResponse(trace, span),
+    wait && describeQueueWait(trace, wait),
+    describeCutOff(trace, span),
+    describeStream(trace, span),
+    quoted,
+  ];
   return { bar, lines, text: texts.filter(Boolean).join(' · ') || usual };
 }

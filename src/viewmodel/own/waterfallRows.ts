@@ -18,7 +18,7 @@ import { t } from '../../text/translate.ts';
 import { describeNoWork } from '../detail/describeWork.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { commandsOfTransaction } from '../table/commandCells.ts';
-import { firstShown, summaryRows } from './flowRows.ts';
+import { firstShown, rowsOfSendsBefore, summaryRows } from './flowRows.ts';
 import { section, threadOfItem, threadRows } from './rowParts.ts';
 import { rowOfWork, workRows } from './workRows.ts';
 
@@ -44,6 +44,7 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: reado
         label: first === span ? spanKindLabel(trace.spans.kind[span]) : t('flow'),
         ...noteOn(trace, span, count, shown.length),
       },
+      ...rowsOfSendsBefore(index, first, 0),
       ...rows,
       ...summaryRows(trace, first),
       ...transactionRows(index, span),

@@ -9,6 +9,7 @@
 
 import { causesOfActivity, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import type { Branch } from '../../analysis/attribution/waterfall.ts';
+import { whyNoHandler } from '../../analysis/flows/openParts.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow } from '../../layout/rows/ownRows.ts';
@@ -132,7 +133,10 @@ function runsOf(index: TraceIndex, siblings: readonly Node[], depth: number): Eq
 
 /** A call that has failed, or still waits, does not hide among others that have not. Each attempt of a job has its own row. */
 function kindOf({ trace }: TraceIndex, { item, basis }: Branch): string {
-  if (item.kind === 'send') return `send ${titleOfSend(sendsOf(trace)[item.index])} ${basis}`;
+  if (item.kind === 'send') {
+    const send = sendsOf(trace)[item.index];
+    return `send ${titleOfSend(send)} ${basis} ${whyNoHandler(trace, send)}`;
+  }
   const attempt = item.kind === 'span' ? causesOfActivity(trace, item.index)[0]?.received.attempt : 0;
   const table: Readonly<Record<'lane' | 'outcome', Column<number>>> = item.kind === 'task' ? trace.tasks : trace.spans;
   const at: number = item.index;

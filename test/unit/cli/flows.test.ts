@@ -2,8 +2,11 @@
 
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { sendsOf } from '../../../src/analysis/attribution/handoffs.ts';
+import { pointOfEvent } from '../../../src/analysis/blocks/blocks.ts';
+import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
 import { findFlows, jsonOfFlows } from '../../../src/cli/flows/flowReport.ts';
-import { flowTree } from '../../../src/cli/flows/flowText.ts';
+import { flowList, flowTree } from '../../../src/cli/flows/flowText.ts';
 import { flowLines } from '../../../src/cli/summary/flowLines.ts';
 import { flowsMarkdown } from '../../../src/cli/tools/flowsMarkdown.ts';
 import { otlpBatches } from '../../../src/interchange/otlp.ts';
@@ -11,7 +14,7 @@ import { itemKey } from '../../../src/layout/rows/rowKey.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { countRequests } from '../../../src/report/activityCounts.ts';
-import { flowOfEvent } from '../../../src/viewmodel/detail/describeFlow.ts';
+import { flowOfEvent, sendsOfTask } from '../../../src/viewmodel/detail/describeFlow.ts';
 import { layoutSwimLanes } from '../../../src/viewmodel/own/ownLanes.ts';
 import { traceOfFlows } from '../../support/drawnFlows.ts';
 import { eventAt } from '../../support/traceFromText.ts';
@@ -81,7 +84,7 @@ describe('a flow', () => {
       [' '.repeat(level) + label, result?.text, facts, caption?.text, note].filter(Boolean).join(' | ');
     expect(rows.map(lineOf)).toEqual([
       'POST /early +1 | 202 | 210 ms | responded after 1.00 ms',
-      'POST /orders +3 | 202 | 400 ms | responded after 1.00 ms',
+      'POST /orders +3 | 202 | 400 ms | a failed attempt · responded after 1.00 ms',
       ' order #2 | 0 ns',
       '  job pay/charge | 320 ms | queued 200 ms, while its consumers worked on 1 job',
       '   charge, attempt 1 | failed | 10.0 ms | app.ts:3 threw Error: card declined',
@@ -89,7 +92,8 @@ describe('a flow', () => {
       '    job pay/charge | 90.0 ms | queued 70.0 ms, while its consumers worked on 1 job',
       '     charge | done | 20.0 ms | “mailed order 7”',
       'This flow spent 370 ms of its 400 ms in queues and back-off.',
-      'The longest wait was 200 ms in pay, whose consumers worked on 1 job meanwhile, at most 1 at a time.',
+      'The longest wait was 200 ms in pay, whose consumers worked on 1 job',
+      'meanwhile, at most 1 at a time.',
     ]);
   });
 
@@ -99,7 +103,7 @@ describe('a flow', () => {
   });
 
   it('is named by the report of a run, which counts a retried job once', () => {
-    expect(flowLines(orders, 'a.ctrace', style)[0]).toContain('took 400 ms: POST /orders, which responded after 1.00 ms.');
+    expect(flowLines(orders, 'a.ctrace', style)[0]).toContain('is POST /orders, which responded after 1.00 ms. This flow spent 370 ms');
     expect(countRequests(orders)).toBe('2 requests, 3 jobs');
   });
 
@@ -129,7 +133,7 @@ describe('a flow', () => {
   it('shows a link by payload as presumed, and a send that nothing handled', () => {
     const trace = traceOfFlows([{ request: 'POST /a', atMs: 10, sends: [1, 2] }], [{ takes: [1], atMs: 30 }], 'payloadKey');
     expect(jsonOf(trace)[0].children.map(({ kind, basis }) => `${kind} ${basis}`)).toEqual(['job presumed', 'send recorded']);
-    expect(treeOf(trace, 'POST').join('\n')).toMatch(/charge .* presumed.*\n.*no known handler/);
+    expect(treeOf(trace, 'POST').join('\n')).toMatch(/charge .* presumed.*\n.*presumably still queued/);
   });
 
   it('has the spans of OpenTelemetry below their parents', () => {
@@ -146,6 +150,106 @@ describe('a flow', () => {
     expect(depth).toBe(count);
     expect(treeOf(trace, 'pay').at(-3).length).toBeLessThan(200);
   });
+});
+
+describe('a flow that has not ended', () => {
+  const post = (id, more = {}) => ({ request: `POST /${id}`, atMs: id * 10, sends: [id], ...more });
+  const trace = traceOfFlows(
+    [post(1), post(2), post(3), post(4, { fields: { delayNs: 60e9 } })],
+    [
+      { takes: [1], atMs: 50, error: 'no', outcome: 'retried' },
+      { takes: [2], atMs: 60, outcome: 'unfinished', othersThrow: 'Error: of another task' },
+    ],
+  );
+  const states = [
+    ['POST /2 +1', 'unfinished', 'a part has not ended'],
+    ['POST /1 +1', 'queued', 'a failed attempt · a job is still queued'],
+    ['POST /3', 'queued', 'a job is still queued'],
+    ['POST /4', 'queued', 'a job is still queued'],
+  ];
+
+  it('says so in the list and on its folded lane', () => {
+    const list = flowList(trace, findFlows(trace, undefined), style).slice(1);
+    for (const [at, [label, result, remark]] of states.entries()) {
+      expect(list[at].replaceAll(/ +/g, ' ')).toContain(`${label} api ${result}`);
+      expect(list[at]).toContain(remark);
+      const lane = lanesOf(trace).find((row) => row.label === label);
+      expect(lane).toMatchObject({ result: { text: result }, caption: { text: expect.stringContaining(remark) } });
+    }
+  });
+
+  it('names the open part instead of a duration', () => {
+    expect(jsonOf(trace).map(({ summary }) => summary.split('. ')[0])).toEqual([
+      'This flow has not ended: pay/charge was unfinished after 1.00 s.',
+      'This flow has not ended: pay/charge has waited 1.01 s for its next attempt',
+      'This flow has not ended: job pay/charge is presumably still queued after 1.03 s.',
+      'This flow has not ended: job pay/charge is presumably still queued after 1.02 s.',
+    ]);
+    expect(treeOf(trace, '/4')[2]).toContain('after 1.02 s, with a delay of 1 min');
+  });
+
+  it('does not blame an attempt for the uncaught error of other code', () => {
+    expect(treeOf(trace, '/2')[3]).toContain('unfinished | 1.00 s | its process ended');
+  });
+
+  it('has the uncaught error of an attempt, and no back-off before its recovery', () => {
+    const crashed = [{ takes: [1], atMs: 50, outcome: 'unfinished', throws: 'Error: boom' }];
+    const recovered = traceOfFlows([post(1)], crashed, 'idKey', [{ takes: [1], atMs: 3050, attempt: 2 }]);
+    const text = treeOf(recovered, 'POST').join('\n');
+    expect(text).toMatch(/uncaught Error: boom.*\n.*started 2.00 s after the unfinished attempt/);
+    expect(text).not.toMatch(/back-off|not ended/);
+    expect(lanesOf(recovered)[0].caption.text).toContain('an unfinished attempt');
+  });
+
+  it('is not assumed if the handler may be among the omitted ones', () => {
+    const loaded = traceOfFlows([post(1), post(2)], [{ takes: [1], atMs: 50, omits: 1 }]);
+    expect(treeOf(loaded, '/2').slice(2)).toEqual(['└ job pay/charge | Queue | its handler may be among those that were not recorded']);
+  });
+});
+
+describe('a send', () => {
+  const alone = (isTopLevel, later = [{ request: 'GET /', atMs: 500 }]) =>
+    traceOfFlows([{ atMs: 10, loneSend: { id: 1, isTopLevel } }, ...later], [{ takes: [1], atMs: 50 }]);
+
+  it('of a script has a row with its line and its wait', () => {
+    const trace = alone(false, []);
+    expect(treeOf(trace, 'pay').slice(1, 3)).toEqual([
+      'job pay/charge | Queue | queued 40.0 ms · /app/app.ts:1',
+      '└ pay/charge | worker | done | 1.00 ms | /app/app.ts:2',
+    ]);
+    expect(lanesOf(trace, findFlows(trace, 'pay'))[1]).toMatchObject({ label: 'job pay/charge', location: 'app.ts:1' });
+    expect(jsonOf(trace)[0].summary).toContain('app.ts:1 sent it outside of any request');
+  });
+
+  it('of a server is outside of its requests only in top-level code', () => {
+    expect(jsonOf(alone(true), 'pay')[0].summary).toContain('outside of any request');
+    expect(jsonOf(alone(false), 'pay')[0].summary).toContain('app.ts:1 sent it, but it is unknown for which request');
+  });
+
+  it('is in the details of its call, with its wait and its handler', () => {
+    const lines = sendsOfTask(orders, sendsOf(orders)[0].fact.task).map((phrases) => phrases.map(({ text }) => text).join(''));
+    expect(lines).toEqual(['job pay/charge: queued 20.0 ms', 'pay/charge received it.']);
+  });
+
+  it('is the cause of what its handler does, although the loop of the library has resumed later', () => {
+    const trace = traceOfFlows([{ request: 'POST /a', atMs: 10, sends: [1] }], [{ takes: [1], atMs: 50, isPolled: true, prints: 'paid' }]);
+    const { steps } = findCauses(trace, pointOfEvent(trace, eventAt(trace, 'paid')));
+    expect(steps[0]).toMatchObject({ kind: 'arrived', from: { thread: 0, atNs: 10e6 } });
+  });
+});
+
+it('a logged object is quoted beyond its first line', () => {
+  const trace = traceOfFlows([{ request: 'POST /a', atMs: 10, prints: '{\n  id: 7\n}\nnext' }], []);
+  expect(treeOf(trace, 'POST')[1]).toContain('"{ id: 7 }"');
+});
+
+it('a remote call has the attributes of RPC in OTLP', () => {
+  const fields = { handoff: 'rpc', library: 'gRPC', channel: 'shop.Stock/Reserve' };
+  const trace = traceOfFlows([{ request: 'POST /a', atMs: 10, sends: [1], fields }], [{ takes: [1], atMs: 20, fields }]);
+  const ofRpc = spansOf(trace).map(({ attributes }) =>
+    attributes.filter(({ key }) => key.startsWith('rpc.')).map(({ value }) => value.stringValue),
+  );
+  expect(ofRpc.filter((values) => values.length > 0)).toEqual(Array(2).fill(['grpc', 'shop.Stock', 'Reserve']));
 });
 
 describe('a batch', () => {

@@ -67,7 +67,7 @@ function isInCluster({ threads }: Trace, thread: ThreadIndex): boolean {
 
 function describeStop(trace: Trace, { thread, overdue, handles }: Stop): Found {
   const [{ kind, location, packageName }] = handles;
-  const message = stopText(overdue, listOf(handles));
+  const message = stopText(overdue, listOf(trace, handles));
   const { threads } = trace;
   return {
     id: findingId('open', location, kind),
@@ -89,8 +89,10 @@ function stopText(overdue: Stop['overdue'], list: TranslatableText): Translatabl
   return translatableText('Until it was stopped, the process was kept open by {0}.', list);
 }
 
-function listOf(handles: readonly OpenHandle[]): TranslatableText {
-  const [first, second, third] = handles.map((handle) => translatableText('{0} at {1}', labelOf(handle), shortLocation(handle.location)));
+function listOf(trace: Trace, handles: readonly OpenHandle[]): TranslatableText {
+  const [first, second, third] = handles.map((handle) =>
+    translatableText('{0} at {1}', labelOf(trace, handle), shortLocation(handle.location)),
+  );
   if (handles.length === 1) return first;
   if (handles.length === 2) return translatableText('{0} and {1}', first, second);
   const rest = handles.length === 3 ? third : translatableText('{0} more handles', { count: handles.length - 2 });
@@ -99,7 +101,10 @@ function listOf(handles: readonly OpenHandle[]): TranslatableText {
 
 function placesOf(trace: Trace, handle: OpenHandle): Finding['related'] {
   const { location, caller, packageSource } = handle;
-  const own = [{ location, message: translatableText('Also open: {0}', labelOf(handle)) }, ...relatedInPackage(trace, packageSource)];
+  const own = [
+    { location, message: translatableText('Also open: {0}', labelOf(trace, handle)) },
+    ...relatedInPackage(trace, packageSource),
+  ];
   return caller === null ? own : [...own, { location: caller, message: translatableText('Called from here') }];
 }
 

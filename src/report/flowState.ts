@@ -1,0 +1,68 @@
+// Words what has failed or not ended in a flow.
+
+import { exactNameOf } from '../analysis/activities/exactName.ts';
+import { hasFailed } from '../analysis/activities/taskActivities.ts';
+import { sendsOf } from '../analysis/attribution/handoffs.ts';
+import { endOfActivity, extentOfFlow } from '../analysis/flows/flows.ts';
+import type { FlowPart } from '../analysis/flows/flowTree.ts';
+import { awaitsRetry, isCutOff, isUnfinished, timeSince, whyNoHandler } from '../analysis/flows/openParts.ts';
+import { spanCode } from '../model/codes.ts';
+import { isDetached } from '../model/contract/launch.ts';
+import type { SpanIndex } from '../model/trace/indexes.ts';
+import { runOf } from '../model/trace/runs.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { formatDuration } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+import { resultOf, titleOfSend } from './flowParts.ts';
+
+/** The result of its first activity, unless a part has failed for good or not ended. */
+export function resultOfFlow(trace: Trace, span: SpanIndex): string {
+  const extent = extentOfFlow(trace, span);
+  if (trace.spans.kind[span] === spanCode.test) return resultOf(trace, span);
+  if (extent.hasFailed) return hasFailed(trace, span) ? resultOf(trace, span) : t('failed');
+  if (extent.isUnfinished) return t('unfinished');
+  return extent.isQueued ? t('queued') : resultOf(trace, span);
+}
+
+/** For a flow whose parts are not shown. Empty if all of them succeeded. */
+export function remarksOnFlow(trace: Trace, span: SpanIndex): readonly string[] {
+  const { hasFailed, hasFailedAttempt, hasCutAttempt, isUnfinished, isQueued, hasHandlers } = extentOfFlow(trace, span);
+  const remarks = [
+    hasFailedAttempt && !hasFailed && t('a failed attempt'),
+    hasCutAttempt && t('an unfinished attempt'),
+    isUnfinished && hasHandlers && t('a part has not ended'),
+    isQueued && t('a job is still queued'),
+  ];
+  return remarks.filter((remark) => remark !== false);
+}
+
+/** `its process ended`, for an activity that was open then; otherwise empty. */
+export function describeCutOff(trace: Trace, span: SpanIndex): string {
+  const thread = trace.spans.thread[span];
+  const { ended } = runOf(trace, thread);
+  if (!isCutOff(trace, span) || ended === null || isDetached(ended)) return '';
+  return trace.threads[thread].threadId === 0 ? t('its process ended') : t('its thread ended');
+}
+
+/** A sentence on the last part that has not ended; empty if there is none. */
+export function describeOpenPart(trace: Trace, parts: readonly FlowPart[]): string {
+  const first = parts[0].item.index;
+  const extent = extentOfFlow(trace, first);
+  if (!extent.isUnfinished && !extent.isQueued) return '';
+  const spans = parts.flatMap(({ item }) => (item.kind === 'span' ? [item.index] : []));
+  const unfinished = spans.findLast((span) => isUnfinished(trace, span));
+  if (unfinished !== undefined) {
+    const duration = formatDuration(endOfActivity(trace, unfinished) - trace.spans.startNs.at(unfinished));
+    return t('This flow has not ended: {0} was unfinished after {1}.', exactNameOf(trace, unfinished), duration);
+  }
+  const retried = spans.findLast((span) => awaitsRetry(trace, span));
+  if (retried !== undefined) {
+    const duration = formatDuration(timeSince(trace, endOfActivity(trace, retried)));
+    return t('This flow has not ended: {0} has waited {1} for its next attempt.', exactNameOf(trace, retried), duration);
+  }
+  const sends = parts.flatMap(({ item }) => (item.kind === 'send' ? [sendsOf(trace)[item.index]] : []));
+  const queued = sends.find((send) => whyNoHandler(trace, send) === 'queued');
+  if (queued === undefined) return '';
+  const duration = formatDuration(timeSince(trace, queued.fact.timeNs));
+  return t('This flow has not ended: {0} is presumably still queued after {1}.', titleOfSend(queued), duration);
+}
