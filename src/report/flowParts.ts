@@ -145,6 +145,7 @@ export function describeQueueWait(trace: Trace, wait: QueueWait): string {
   const duration = formatDuration(wait.toNs - wait.fromNs);
   if (wait.after === 'failure') return t('after {0} of back-off and queue', duration);
   if (wait.after === 'unfinished') return t('started {0} after the unfinished attempt', duration);
+  if (wait.waitsForOthers) return t('queued {0}, including the wait for the jobs that it depends on', duration);
   if (wait.delayNs > 0) return t('queued {0}, including a delay of {1}', duration, formatDuration(wait.delayNs));
   const others = describeOthers(trace, wait);
   return others === null ? t('queued {0}', duration) : t('queued {0}, while its consumers worked on {1}', duration, others);

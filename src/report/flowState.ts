@@ -31,7 +31,7 @@ export function remarksOnFlow(trace: Trace, span: SpanIndex): readonly string[] 
     hasFailedAttempt && !hasFailed && t('a failed attempt'),
     hasCutAttempt && t('an unfinished attempt'),
     isUnfinished && hasHandlers && t('a part has not ended'),
-    isQueued && t('a job is still queued'),
+    isQueued && t('a job is presumably still queued'),
   ];
   return remarks.filter((remark) => remark !== false);
 }

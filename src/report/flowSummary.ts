@@ -48,6 +48,8 @@ function describeLongestWait(trace: Trace, wait: QueueWait): string {
   const duration = formatDuration(lengthOf(wait));
   const { channel } = causesOfActivity(trace, wait.span)[0].received;
   if (wait.after !== 'send') return t('The longest wait was {0}, before a retry in {1}.', duration, channel);
+  if (wait.waitsForOthers)
+    return t('The longest wait was {0} in {1}, including the wait for the jobs that it depends on.', duration, channel);
   if (wait.delayNs > 0)
     return t(
       'The longest wait was {0} in {1}, including a delay of {2} that the sender set.',

@@ -20,6 +20,8 @@ export interface QueueWait extends TimeRange {
   readonly after: 'send' | 'failure' | 'unfinished';
   /** The part of it that the sender asked for. */
   readonly delayNs: Nanoseconds;
+  /** Whether the job could not start before other jobs had ended, as the parent in a tree of jobs. */
+  readonly waitsForOthers: boolean;
 }
 
 /** The handlers of one channel that compete for its items. */
@@ -44,8 +46,9 @@ export function queueWaitOf(trace: Trace, span: SpanIndex, send?: Send): QueueWa
   const isFirstOfSend = send !== undefined && !isRetry && cause.received.attempt <= 1;
   const fromNs = isFirstOfSend ? Math.min(send.fact.timeNs, toNs) : queuedSinceNs(trace, span);
   if (fromNs === null) return null;
-  const delayNs = isRetry ? 0 : ((send ?? cause.send)?.fact.delayNs ?? 0);
-  return { span, fromNs, toNs, after, delayNs: Math.min(delayNs, toNs - fromNs) };
+  const sent = isRetry ? undefined : (send ?? cause.send)?.fact;
+  const delayNs = Math.min(sent?.delayNs ?? 0, toNs - fromNs);
+  return { span, fromNs, toNs, after, delayNs, waitsForOthers: sent?.waitsForOthers === true };
 }
 
 function startOfWait(trace: Trace, span: SpanIndex): QueueWait['after'] {

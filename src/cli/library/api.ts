@@ -44,7 +44,7 @@ export interface Trace {
   messages(): IterableIterator<Message>;
   /** In the order of their starts. */
   steps(): IterableIterator<Step>;
-  /** The failed and the slowest first. With `match`, only those in which a name or a printed line contains that text. */
+  /** The failed, the open and the slowest first. With `match`, only those in which a name or a printed line contains that text. */
   flows(match?: string): Flow[];
   /** For the ids of two events: whether `a` precedes `b` in its thread, or a chain of recorded messages leads from `a` to `b`. */
   happensBefore(a: string, b: string): boolean;

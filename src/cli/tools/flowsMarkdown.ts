@@ -21,7 +21,9 @@ export function flowsMarkdown(trace: Trace, match: string | undefined): string {
   if (flows.length === 0) return markdownText(describeNoFlows(trace, match), maxLineTokens);
   const shown = flows.slice(0, match === undefined ? 1 : maxTrees);
   return joinBlocks(
-    flows.length > shown.length ? markdownSection('Flows, the failed and the slowest first', codeBlock(flowList(trace, flows, style))) : '',
+    flows.length > shown.length
+      ? markdownSection('Flows, the failed, open and slowest first', codeBlock(flowList(trace, flows, style)))
+      : '',
     ...shown.map((span) => codeBlock(flowTree(trace, span, style, match, maxParts))),
     flows.length > shown.length ? 'For the tree of another flow, pass a line that it printed as "match".' : '',
   );

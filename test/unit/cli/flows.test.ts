@@ -163,9 +163,9 @@ describe('a flow that has not ended', () => {
   );
   const states = [
     ['POST /2 +1', 'unfinished', 'a part has not ended'],
-    ['POST /1 +1', 'queued', 'a failed attempt · a job is still queued'],
-    ['POST /3', 'queued', 'a job is still queued'],
-    ['POST /4', 'queued', 'a job is still queued'],
+    ['POST /1 +1', 'queued', 'a failed attempt · a job is presumably still queued'],
+    ['POST /3', 'queued', 'a job is presumably still queued'],
+    ['POST /4', 'queued', 'a job is presumably still queued'],
   ];
 
   it('says so in the list and on its folded lane', () => {
@@ -236,6 +236,17 @@ describe('a send', () => {
     const { steps } = findCauses(trace, pointOfEvent(trace, eventAt(trace, 'paid')));
     expect(steps[0]).toMatchObject({ kind: 'arrived', from: { thread: 0, atNs: 10e6 } });
   });
+});
+
+it('the wait of a job for other jobs is not blamed on the consumers of its queue', () => {
+  const requests = [1, 2].map((id) => ({ request: `POST /${id}`, atMs: id * 10, sends: [id], fields: { waitsForOthers: id === 2 } }));
+  const trace = traceOfFlows(
+    requests,
+    [1, 2].map((id) => ({ takes: [id], atMs: id * 100 })),
+  );
+  const text = treeOf(trace, '/2').join('\n');
+  expect(text.match(/including the wait for the jobs that it depends on/g)).toHaveLength(2);
+  expect(text).not.toContain('consumers');
 });
 
 it('a logged object is quoted beyond its first line', () => {
