@@ -2,7 +2,6 @@
 
 import { failedCalls } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import type { TaskObserver } from '../../recording/taskRecorder.ts';
 import type { Probes } from './probes.ts';
 
 /** The probes that differ at level `watch`. They need not return the value that they take. */
@@ -56,40 +55,48 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
       }
       return value;
     };
-  // Their observer runs after the record of a resumption, and before the record of an end.
-  const resuming = (atFull: Binary, atWatch: Binary) => {
-    const resume = binary(atFull, atWatch);
-    return <T>(task: number, value: T): T => {
-      resume(task, value);
-      if (recorder.taskObserver !== undefined) notify('resumed', task, value);
+  // The observer of tasks runs after the record of a resumption, and before the record of an end. A further function would cost each await.
+  const resuming =
+    (atFull: Binary, atWatch: Binary) =>
+    <T>(task: number, value: T): T => {
+      try {
+        if (recorder.hasFullDetail) atFull(task, value);
+        else atWatch(task, value);
+        recorder.taskObserver?.resumed(task, value);
+      } catch (error) {
+        failedCalls.count++;
+        failedCalls.lastError = error;
+      }
       return value;
     };
-  };
-  const ending = (step: 'throwing' | 'exiting', end: (task: number) => void) => (task: number) => {
-    if (recorder.taskObserver !== undefined) notify(step, task, undefined);
-    end(task);
-  };
-  const loop = ternary(full.f, watch.f);
-  const notify = (step: keyof TaskObserver, task: number, value: unknown): void => {
-    try {
-      recorder.taskObserver![step](task, value);
-    } catch (error) {
-      failedCalls.count++;
-      failedCalls.lastError = error;
-    }
-  };
+  const ending =
+    (step: 'throwing' | 'exiting', atFull: (task: number) => void, atWatch: (task: number) => void) =>
+    (task: number): number => {
+      try {
+        recorder.taskObserver?.[step](task);
+        if (recorder.hasFullDetail) atFull(task);
+        else atWatch(task);
+      } catch (error) {
+        failedCalls.count++;
+        failedCalls.lastError = error;
+      }
+      return task;
+    };
+  const looping =
+    (atLevel: Ternary): Ternary =>
+    (task, site, value) => {
+      recorder.taskObserver?.looping(task, value);
+      atLevel(task, site, value);
+    };
   return {
     ...full,
     e: (site) => (recorder.hasFullDetail ? full.e(site) : watch.e(site)),
     b: (site) => (recorder.hasFullDetail ? full.b(site) : watch.b(site)),
-    x: ending('exiting', unary(full.x, watch.x)),
-    c: ending('throwing', unary(full.c, watch.c)),
+    x: ending('exiting', full.x, watch.x),
+    c: ending('throwing', full.c, watch.c),
     s: ternary(full.s, watch.s),
     w: ternary(full.w, watch.w),
-    f(task, site, value) {
-      if (recorder.taskObserver !== undefined) notify('looping', task, value);
-      return loop(task, site, value);
-    },
+    f: ternary(looping(full.f), looping(watch.f)),
     r: resuming(full.r, watch.r),
     q: resuming(full.q, watch.q),
     y: binary(full.y, watch.y),
