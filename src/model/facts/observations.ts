@@ -621,6 +621,8 @@ const rows = {
     delayNs: 'number',
     activity: 'number',
     mayBeData: 'flag',
+    /** It can't start before other jobs have ended, as the parent in a flow of BullMQ. */
+    waitsForOthers: 'flag',
   },
   /**
    * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or

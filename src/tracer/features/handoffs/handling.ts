@@ -119,17 +119,19 @@ export class Handling implements CallObserver {
     const rows = items.map((item) => ({
       handoff: library.kind,
       library: library.name,
-      channel: keys.nameOf(item.channel),
+      channel: keys.nameOf(item.channel, library.hasDataInChannels),
       channelKey: keys.ofChannel(item),
       idKey: keys.of(item, item.id),
-      payloadKey: hashesPayloads ? keys.of(item, item.payload) : 0,
+      payloadKey: hashesPayloads ? keys.ofPayload(item) : 0,
       hasOwnMessage: library.hasOwnMessages === true,
       activity: this.#id,
       attempt: item.attempt,
       subscriber: keys.ofSubscriber(subscriber),
       handler: nameOfFunction(handler),
     }));
-    this.#activity = recorder.startActivity(library.kind, keys.nameOf(name ? `${title}/${name}` : title), startNs, this.#id);
+    const shown = keys.nameOf(title, library.hasDataInChannels && title === items[0]!.channel);
+    const ofJob = name ? keys.nameOf(name, true) : library.name;
+    this.#activity = recorder.startActivity(library.kind, ofJob === library.name ? shown : `${shown}/${ofJob}`, startNs, this.#id);
     for (const row of rows) recorder.observe('handoffReceived', 0, row, true);
     return this.#activity;
   }

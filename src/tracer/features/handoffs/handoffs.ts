@@ -28,6 +28,11 @@ const intervalPerHandlingNs = 50_000;
 
 const takersOf = shared(({ recorder }) => new Takers(recorder));
 
+function spellsOf(tracer: Tracer): ((word: string) => boolean) | undefined {
+  const names = namesOf(tracer);
+  return names && ((word) => names.spelling.spells(word, true));
+}
+
 /** There is one for each library that the thread has loaded. */
 export class Handoffs {
   readonly takers: Takers;
@@ -51,12 +56,7 @@ export class Handoffs {
     this.#context = {
       recorder,
       library,
-      keys: new Keys(
-        linksOf(tracer),
-        library.name,
-        `${process.pid} ${threadId} ${recorder.startNs}`,
-        tracer.contract.recordsNames === true,
-      ),
+      keys: new Keys(linksOf(tracer), library.name, `${process.pid} ${threadId} ${recorder.startNs}`, spellsOf(tracer)),
       served: new ServedActivities(recorder, omitted, notes),
       errors: errorRecorderOf(tracer),
       unchecked: new Set(),
@@ -77,10 +77,10 @@ export class Handoffs {
   /** The running code sends something. At level `watch`, only an id can link it, so a send without one gets no record. */
   send(outgoing: Outgoing): Sent | undefined {
     const { recorder, library, keys } = this.#context;
-    const { id, payload, name, delayMs, awaitsId } = outgoing;
+    const { id, name, delayMs, awaitsId } = outgoing;
     if (!recorder.hasFullDetail && id === undefined && !awaitsId) return undefined;
     if (!recorder.hasFullDetail && outgoing.isUnique && !this.#sendBudget.take(recorder.now())) return undefined;
-    const channel = keys.nameOf(outgoing.channel);
+    const channel = keys.nameOf(outgoing.channel, library.hasDataInChannels);
     const send = ++recorder.lastSend;
     const site = recorder.hasFullDetail ? this.#tracer.stacks.senderSite(this.#shares.of(channel)) : 0;
     recorder.observe('handoffSent', site, {
@@ -89,13 +89,14 @@ export class Handoffs {
       channel,
       channelKey: keys.ofChannel(outgoing),
       idKey: keys.of(outgoing, id),
-      payloadKey: recorder.hasFullDetail ? keys.of(outgoing, payload) : 0,
+      payloadKey: recorder.hasFullDetail ? keys.ofPayload(outgoing) : 0,
       hasOwnMessage: library.hasOwnMessages === true,
       send,
-      name: name && this.#tracer.contract.recordsNames ? keys.nameOf(name) : '',
+      name: name && this.#tracer.contract.recordsNames ? keys.nameOf(name, true) : '',
       delayNs: typeof delayMs === 'number' && delayMs > 0 ? Math.min(Math.round(delayMs * 1e6), 2 ** 50) : 0,
       activity: Math.max(0, recorder.sampler?.activity.ownId ?? 0),
       mayBeData: outgoing.mayBeData === true,
+      waitsForOthers: outgoing.waitsForOthers === true,
     });
     recorder.requestFlush();
     return new Sent(recorder, keys, outgoing, send);

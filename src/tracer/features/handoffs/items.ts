@@ -8,6 +8,8 @@ export interface LibraryTraits {
   readonly kind: HandoffKind;
   /** Whether other records show its messages, as for a port or a stream of HTTP/2. */
   readonly hasOwnMessages?: boolean;
+  /** Whether its channels can contain data, as a subject does. A name then has only the words that the program's source spells. */
+  readonly hasDataInChannels?: boolean;
 }
 
 /** Gets the further steps of a call. Of the last three, at most one is called. */
@@ -30,6 +32,8 @@ export interface Item {
   readonly channel: string;
   /** What else must be equal at both ends, such as the prefix of a queue's keys. It is not shown. */
   readonly scope?: string | undefined;
+  /** Tells equal channels and payloads of two servers apart. An id links without it. */
+  readonly server?: string | undefined;
   readonly id?: Id | undefined;
   /** Its content, for a presumed link. Only a hash is recorded. */
   readonly payload?: Id | undefined;
@@ -41,6 +45,8 @@ export interface Outgoing extends Item {
   readonly delayMs?: unknown;
   /** Whether it gets an id later. */
   readonly awaitsId?: boolean;
+  /** Whether it can't start before other jobs have ended. */
+  readonly waitsForOthers?: boolean;
   /** Whether no other send can get its id. Only such a send can be omitted under load without causing a wrong link. */
   readonly isUnique?: boolean;
   /** Whether programs also use such a channel only to store data. */

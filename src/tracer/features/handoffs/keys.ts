@@ -13,7 +13,8 @@ const maxRemembered = 1000;
 const maxNameLength = 120;
 /** As a segment of a route, but a name of the user may also have capitals, as `SendMail` or `ORDERS` does. */
 const word = /^(?:[a-z]{0,24}|[A-Z]{1,24}|[A-Za-z][a-z]{1,15}(?:[A-Z]{1,4}[a-z]{0,15}){0,5}|[A-Za-z]{1,16}\d(?:[a-z]{0,3}))$/;
-const uuid = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[^\s./:]+@[^\s/:]+/gi;
+const uuid = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/gi;
+const mailAddress = /[^\s/:]+@[^\s/:]+/g;
 
 export class Keys {
   readonly #links: Links;
@@ -23,19 +24,26 @@ export class Keys {
   readonly #ofObjects = new SafeWeakMap<object, number>();
   readonly #names = new Map<string, string>();
   readonly #limit = createNameLimit();
-  readonly #recordsNames: boolean;
+  readonly #spells: ((word: string) => boolean) | undefined;
   #objects = 0;
 
-  /** @param thread - differs between all threads of a run */
-  constructor(links: Links, library: string, thread: string, recordsNames = true) {
-    this.#recordsNames = recordsNames;
+  /**
+   * @param thread - differs between all threads of a run
+   * @param spells - whether the program's source has a word; undefined with `--no-names`
+   */
+  constructor(links: Links, library: string, thread: string, spells: ((word: string) => boolean) | undefined) {
+    this.#spells = spells;
     this.#links = links;
     this.#library = library;
     this.#thread = thread;
   }
 
-  ofChannel({ channel, scope = '' }: Item): number {
-    return this.#ofText(`${scope} ${channel}`);
+  ofChannel({ channel, scope = '', server = '' }: Item): number {
+    return this.#ofText(`${server} ${scope} ${channel}`);
+  }
+
+  ofPayload(item: Item): number {
+    return this.of(item, item.payload && [item.server ?? '', ...item.payload]);
   }
 
   /** Of an id or a payload on the channel of an item; 0 if there is none, or it is too long. */
@@ -59,16 +67,25 @@ export class Keys {
     return this.#ofObjects.get(subscriber)!;
   }
 
-  /** `orders.:id.paid` for `orders.17.paid`, and `(other)` once there are too many names. With `--no-names`, the name of the library. */
-  nameOf(text: string): string {
-    if (!this.#recordsNames) return this.#library;
-    const known = this.#names.get(text);
+  /**
+   * `orders.:id.paid` for `orders.17.paid`, and `(other)` once there are too many names. With `--no-names`, the name of the library.
+   * @param mayHaveData - whether to keep only the words of the source. Otherwise, any plain word stays too, as in a route.
+   */
+  nameOf(text: string, mayHaveData = false): string {
+    const spells = this.#spells;
+    if (spells === undefined) return this.#library;
+    const key = `${+mayHaveData}${text}`;
+    const known = this.#names.get(key);
     if (known !== undefined) return known;
-    const segments = maskSecrets(text, 'name').slice(0, maxNameLength).replace(uuid, '00');
-    const normalized = segments.replace(/[^\s./:_#*>$-]+/g, (segment) => (word.test(segment) ? segment : ':id')).replaceAll('::id', ':id');
-    const name = this.#limit('', normalized).trimStart();
+    const isKept = (segment: string): boolean => (!mayHaveData && word.test(segment)) || (/^[A-Za-z]/.test(segment) && spells(segment));
+    const start = maskSecrets(text, 'name').slice(0, 4 * maxNameLength);
+    const segments = start.replace(mailAddress, '00').replace(uuid, '00').slice(0, maxNameLength);
+    const normalized = segments.replace(/[^\s./:#*>$]+/g, (part) =>
+      isKept(part) ? part : part.replace(/[^_-]+/g, (each) => (isKept(each) ? each : ':id')),
+    );
+    const name = this.#limit('', normalized.replaceAll('::id', ':id').replace(/:id(?:[_-]?:id)+/g, ':id')).trimStart();
     makeRoom(this.#names, maxRemembered, null);
-    if (text.length <= maxNameLength) this.#names.set(text, name);
+    if (text.length <= maxNameLength) this.#names.set(key, name);
     return name;
   }
 

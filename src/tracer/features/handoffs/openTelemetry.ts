@@ -53,7 +53,7 @@ export class OtelSpans {
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
-    this.#keys = new Keys(linksOf(tracer), openTelemetry.name, '');
+    this.#keys = new Keys(linksOf(tracer), openTelemetry.name, '', tracer.contract.recordsNames ? () => false : undefined);
     this.#budget = new RequestBudget(() => tracer.recorder.note("Under load, the trace has only samples of OpenTelemetry's spans."));
   }
 

@@ -6,6 +6,7 @@ import type { Handling } from './handling.ts';
 import type { Handoffs } from './handoffs.ts';
 import type { Item } from './items.ts';
 import { bytesOf } from './payloads.ts';
+import { type RedisServer, redisServerOf, unknownPort } from './redisServers.ts';
 import type { Sent } from './sent.ts';
 
 type Operands = readonly unknown[];
@@ -13,23 +14,23 @@ type Structure = 'channel' | 'list' | 'stream';
 
 interface Command {
   /** Records its sends. The result gets the reply. */
-  send?(handoffs: Handoffs, operands: Operands): ((reply: unknown) => void) | undefined;
+  send?(send: (item: Item) => Sent | undefined, operands: Operands): ((reply: unknown) => void) | undefined;
   /** What its reply has taken. */
   take?(operands: Operands, reply: unknown): readonly Item[];
 }
 
 const publish: Command = {
-  send: (handoffs, [channel, payload]) => void send(handoffs, itemWithPayload('channel', channel, payload)),
+  send: (send, [channel, payload]) => void send(itemWithPayload('channel', channel, payload)),
 };
 const push: Command = {
-  send(handoffs, operands) {
-    const sends = operands.slice(1).map((payload) => send(handoffs, itemWithPayload('list', operands[0], payload)));
+  send(send, operands) {
+    const sends = operands.slice(1).map((payload) => send(itemWithPayload('list', operands[0], payload)));
     return (length) => sends.at(-1)?.settleAt(Number(length) || 0);
   },
 };
 const addEntry: Command = {
-  send(handoffs, [key]) {
-    const sent = send(handoffs, itemOf('stream', key));
+  send(send, [key]) {
+    const sent = send(itemOf('stream', key));
     // In a transaction, the reply is `QUEUED`.
     return (id) => sent?.settle(/^\d+-\d+$/.test(textOf(id)) ? [textOf(id)] : undefined);
   },
@@ -53,17 +54,20 @@ const commands: ReadonlyMap<string, Command> = new Map(
 const pending = new SafeWeakMap<object, (reply: unknown) => void>();
 
 /** The program calls a command. A client that sends it again passes the same `call`. */
-export function onCommand(handoffs: Handoffs, call: object, name: unknown, readOperands: () => Operands): void {
+export function onCommand(handoffs: Handoffs, call: object, name: unknown, readOperands: () => Operands, client: unknown): void {
   const command = commands.get(textOf(name).toUpperCase());
   if (command === undefined || pending.has(call)) return;
   const operands = readOperands();
   const { take } = command;
-  if (take === undefined) return void pending.set(call, command.send!(handoffs, operands) ?? (() => {}));
+  const server = redisServerOf(client);
+  if (take === undefined)
+    return void pending.set(call, command.send!((item) => send(handoffs, onServer(item, server)), operands) ?? (() => {}));
 
   handoffs.takers.asksForMore();
   const subscriber = groupOf(command, operands) ?? call;
   pending.set(call, (reply) => {
-    const items = reply === null || reply === undefined ? [] : take(operands, reply).map((item) => ({ ...item, attempt: 0 }));
+    const items =
+      reply === null || reply === undefined ? [] : take(operands, reply).map((item) => ({ ...onServer(item, server), attempt: 0 }));
     if (items.length > 0) handoffs.takers.offer(reply, () => handoffs.handle({ items, name: nameOf(handoffs, items[0]!), subscriber }));
   });
 }
@@ -74,8 +78,15 @@ export function onReply(call: object, reply: unknown): void {
 }
 
 /** The client is about to call a subscriber's listener. */
-export function onPublication(handoffs: Handoffs, subscriber: object, channel: unknown, payload: unknown, handler: unknown): Handling {
-  const item = itemWithPayload('channel', channel, payload);
+export function onPublication(
+  handoffs: Handoffs,
+  subscriber: object,
+  channel: unknown,
+  payload: unknown,
+  handler: unknown,
+  client: unknown,
+): Handling {
+  const item = onServer(itemWithPayload('channel', channel, payload), redisServerOf(client));
   return handoffs.handle({ items: [{ ...item, attempt: 1 }], name: nameOf(handoffs, item), subscriber, handler });
 }
 
@@ -93,6 +104,11 @@ function send(handoffs: Handoffs, item: Item): Sent | undefined {
 /** A key is content, so only the parts of it that are in the program's source become a name. */
 function nameOf(handoffs: Handoffs, { scope = '' }: Item): string {
   return handoffs.spelledName(scope);
+}
+
+function onServer(item: Item, { port, database }: RedisServer): Item {
+  if (port === unknownPort) return { ...item, payload: undefined };
+  return { ...item, server: item.channel === 'channel' ? port : `${port}/${database}` };
 }
 
 function itemOf(channel: Structure, key: unknown): Item {

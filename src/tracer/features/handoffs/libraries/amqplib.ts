@@ -40,13 +40,15 @@ const acknowledged = new WeakSet<object>();
 export const amqplib: Library = {
   name: 'amqplib',
   kind: 'message',
+  hasDataInChannels: true,
   packages: { amqplib: ['0.10', '3'] },
   points: [
     {
       file: channelFile,
       call: /this\.connection\.sendMessage/,
-      start(handoffs, _, [, , fields, , properties, content]: [unknown, unknown, Fields, unknown, unknown, unknown]) {
-        const sent = handoffs.send(itemOf({ fields, properties, content }));
+      values: 'this',
+      start(handoffs, [channel]: [object], [, , fields, , properties, content]: [unknown, unknown, Fields, unknown, unknown, unknown]) {
+        const sent = handoffs.send({ ...itemOf({ fields, properties, content }), server: serverOf(channel) });
         return { rejected: (error) => sent?.fail(error) };
       },
     },
@@ -87,7 +89,7 @@ function handle(handoffs: Handoffs, channel: object, message: Message, handler: 
   const { consumerTag, deliveryTag, redelivered } = message.fields;
   const { queue = '', acknowledges = false } = consumers.get(channel)?.get(consumerTag) ?? {};
   const isRepeated = redelivered || dataProperty(dataProperty(message.properties, 'headers'), 'x-death') !== undefined;
-  const item = { ...itemOf(message), attempt: isRepeated ? 2 : 1 };
+  const item = { ...itemOf(message), server: serverOf(channel), attempt: isRepeated ? 2 : 1 };
   const title = queue === '' || queue.startsWith('amq.gen-') ? item.channel : queue;
   const handling = handoffs.handle({ items: [item], title, subscriber: queue || channel, handler, key: [channel, deliveryTag] });
   const returned = (value: unknown): null | undefined => {
@@ -97,6 +99,11 @@ function handle(handoffs: Handoffs, channel: object, message: Message, handler: 
     return isOpen ? null : undefined;
   };
   return { returned, fulfilled: () => handling.fulfilled(), rejected: (error) => handling.rejected(error), lost: () => handling.lost() };
+}
+
+function serverOf(channel: object): string {
+  const { connection } = channel as { connection?: { serverProperties?: { cluster_name?: string }; stream?: { remotePort?: number } } };
+  return `${connection?.serverProperties?.cluster_name} ${connection?.stream?.remotePort}`;
 }
 
 /** Only a negative acknowledgment has `requeue`. The tag 0 stands for all. */

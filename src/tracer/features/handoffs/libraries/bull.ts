@@ -23,7 +23,7 @@ const sends = new SafeWeakMap<Job, Sent | undefined>();
 export const bull: Library = {
   name: 'Bull',
   kind: 'job',
-  packages: { bull: ['4.10', '5'] },
+  packages: { bull: ['3.29', '5'] },
   points: [
     {
       file: jobFile,

@@ -5,13 +5,14 @@ import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Id } from '../items.ts';
 import type { Library } from '../library.ts';
+import { redisDatabaseOf } from '../redisServers.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
 interface Queue {
   readonly name: string;
   readonly processFn?: unknown;
   readonly jobsOpts?: unknown;
-  readonly opts: { readonly maxStartedAttempts?: number };
+  readonly opts: { readonly maxStartedAttempts?: number; readonly connection?: unknown };
 }
 
 interface Job {
@@ -22,7 +23,8 @@ interface Job {
   readonly timestamp: number;
   readonly delay?: number;
   readonly attemptsMade: number;
-  readonly attemptsStarted: number;
+  /** Before version 5, `attemptsMade` counts the running attempt instead. */
+  readonly attemptsStarted?: number;
   readonly discarded?: boolean;
   readonly opts: { readonly attempts?: number; readonly backoff?: { readonly type?: string } };
 }
@@ -34,7 +36,7 @@ const builtInBackoffs = [undefined, 'fixed', 'exponential'];
 export const bullmq: Library = {
   name: 'BullMQ',
   kind: 'job',
-  packages: { bullmq: ['5.1', '7'] },
+  packages: { bullmq: ['2.4', '7'] },
   points: [
     {
       file: /\/classes\/queue\.js$/,
@@ -57,8 +59,17 @@ export const bullmq: Library = {
       file: /\/classes\/flow-producer\.js$/,
       inside: /addNode/,
       call: /this\.Job/,
-      start: (handoffs) => ({
-        fulfilled: (job: Job) => handoffs.send({ channel: job.queueName, name: textOf(job.name), id: idOf(job), delayMs: job.delay }),
+      values: 'this.opts.connection, node',
+      start: (handoffs, [connection, node]: [unknown, unknown]) => ({
+        fulfilled: (job: Job) =>
+          handoffs.send({
+            channel: job.queueName,
+            server: redisDatabaseOf(connection),
+            waitsForOthers: Number(dataProperty(dataProperty(node, 'children'), 'length')) > 0,
+            name: textOf(job.name),
+            id: idOf(job),
+            delayMs: job.delay,
+          }),
       }),
     },
     {
@@ -94,20 +105,35 @@ const undecided = new WeakMap<object, { readonly error: unknown }>();
 function send(handoffs: Handoffs, queue: Queue, name: unknown, options: unknown): Sent | undefined {
   const isSet = (key: string): boolean => (dataProperty(options, key) ?? dataProperty(queue.jobsOpts, key)) !== undefined;
   const isUnique = !['jobId', 'deduplication', 'debounce', 'repeat'].some(isSet);
-  return handoffs.send({ channel: queue.name, name: textOf(name), delayMs: dataProperty(options, 'delay'), awaitsId: true, isUnique });
+  return handoffs.send({
+    channel: queue.name,
+    server: redisDatabaseOf(queue.opts.connection),
+    name: textOf(name),
+    delayMs: dataProperty(options, 'delay'),
+    awaitsId: true,
+    isUnique,
+  });
 }
 
 function handle(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {
   const handling = handoffs.handle({
-    items: [{ channel: worker.name, id: idOf(job), attempt: job.attemptsStarted }],
+    items: [
+      {
+        channel: worker.name,
+        id: idOf(job),
+        server: redisDatabaseOf(worker.opts.connection),
+        attempt: job.attemptsStarted ?? job.attemptsMade,
+      },
+    ],
     name: textOf(job.name),
     handler: worker.processFn,
     key: [worker, job.id],
   });
   const rejected = (error: unknown): void => {
     const name = `${dataProperty(error, 'name') ?? nameError(error)}`;
-    const hasStartsLeft = job.attemptsStarted < (worker.opts.maxStartedAttempts || Infinity);
-    const mayRetry = job.attemptsMade + 1 < (job.opts.attempts ?? 0) && hasStartsLeft && !job.discarded && name !== 'UnrecoverableError';
+    const attempts = job.attemptsStarted === undefined ? job.attemptsMade : job.attemptsMade + 1;
+    const hasStartsLeft = (job.attemptsStarted ?? 0) < (worker.opts.maxStartedAttempts || Infinity);
+    const mayRetry = attempts < (job.opts.attempts ?? 0) && hasStartsLeft && !job.discarded && name !== 'UnrecoverableError';
     if (postponements.test(name) || dataProperty(error, 'message') === 'bullmq:rateLimitExceeded') handling.end('skipped');
     else if (mayRetry && !builtInBackoffs.includes(job.opts.backoff?.type)) undecided.set(handling, { error });
     else handling.end(mayRetry ? 'retried' : 'failed', error);

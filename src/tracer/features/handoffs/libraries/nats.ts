@@ -10,6 +10,7 @@ import { bytesOf, traceparentOf } from '../payloads.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
 interface Protocol {
+  readonly info?: { readonly cluster?: string; readonly server_id?: string };
   readonly options?: { readonly inboxPrefix?: string };
 }
 
@@ -25,6 +26,7 @@ interface Subscription {
 interface Message {
   readonly _msg: { readonly subject: Uint8Array; readonly reply?: Uint8Array; readonly hdr: number };
   readonly _rdata?: Uint8Array;
+  readonly publisher?: Protocol;
 }
 
 interface StreamMessage {
@@ -45,6 +47,7 @@ export const nats: Library = {
   name: 'NATS',
   kind: 'message',
   hasTakers: true,
+  hasDataInChannels: true,
   packages: { '@nats-io/nats-core': ['3.0', '4'], '@nats-io/jetstream': ['3.0', '4'], nats: ['2.15', '3'] },
   points: [
     {
@@ -59,7 +62,11 @@ export const nats: Library = {
         if (!reply && parent === undefined && !handoffs.hashesPayloads) return;
         const item = itemOf(subject, bytesOf(data), typeof reply === 'string' ? reply : '', parent);
         // The requests of one connection end with different tokens, unlike the user's own subjects for a reply.
-        const sent = handoffs.send({ ...item, isUnique: typeof reply === 'string' && inboxOfRequest.test(reply) });
+        const sent = handoffs.send({
+          ...item,
+          server: serverOf(protocol),
+          isUnique: typeof reply === 'string' && inboxOfRequest.test(reply),
+        });
         lastSent = sent;
         return { rejected: (error) => sent?.fail(error) };
       },
@@ -119,7 +126,9 @@ export const nats: Library = {
 function handle(handoffs: Handoffs, subscription: Subscription, message: Message): Handling {
   const { subject, reply } = message._msg;
   return handoffs.handle({
-    items: [{ ...itemOf(textOf(subject), dataOf(message), textOf(reply), parentOf(message)), attempt: 1 }],
+    items: [
+      { ...itemOf(textOf(subject), dataOf(message), textOf(reply), parentOf(message)), server: serverOf(message.publisher), attempt: 1 },
+    ],
     subscriber: subscription.queue || subscription,
     handler: subscription.noIterator ? subscription.callback : undefined,
   });
@@ -135,6 +144,7 @@ function handleStored(handoffs: Handoffs, stored: StreamMessage, handler?: unkno
     items: [
       {
         channel: textOf(message._msg.subject),
+        server: serverOf(message.publisher),
         id: [`${stream}`, `${sequence}`, data],
         payload: [parentOf(message) ?? '', data],
         attempt: Number(deliveries) || 0,
@@ -162,6 +172,10 @@ function idInResponse(response: Message, data: unknown): Id | undefined {
 function isForUser({ subject, protocol }: Subscription, message: Message): boolean {
   if (isInternal(subject, protocol) || acknowledgment.test(textOf(message._msg.reply))) return false;
   return !/^NATS\/1\.0 \d/.test(headersOf(message));
+}
+
+function serverOf(protocol: Protocol | undefined): string | undefined {
+  return protocol?.info?.cluster || protocol?.info?.server_id;
 }
 
 function isInternal(subject: string, protocol: Protocol | undefined): boolean {

@@ -5,6 +5,7 @@ import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver } from '../items.ts';
 import type { Library } from '../library.ts';
 import { onCommand, onPublication, onReply } from '../redisQueues.ts';
+import { redisDatabaseOf, unknownPort } from '../redisServers.ts';
 
 interface Command {
   readonly name: string;
@@ -14,6 +15,8 @@ interface Command {
 const ioredisCommand = /\/built\/Command\.js$/;
 const nodeRedisClient = /\/lib\/client\/index\.js$/;
 const publicationEvents = /^[ps]?message(?:Buffer)?$/;
+/** The queue of node-redis does not know its client. With several servers in a thread, the server is unknown. */
+let nodeRedisOptions: unknown;
 
 export const redis: Library = {
   name: 'Redis',
@@ -25,7 +28,10 @@ export const redis: Library = {
     {
       file: /\/built\/utils\/Commander\.js$/,
       call: /Command_1\.default/,
-      start: (handoffs) => ({ fulfilled: (command: Command) => onCommand(handoffs, command, command.name, () => command.args) }),
+      values: 'this',
+      start: (handoffs, [client]: [object]) => ({
+        fulfilled: (command: Command) => onCommand(handoffs, command, command.name, () => command.args, client),
+      }),
     },
     {
       file: ioredisCommand,
@@ -41,10 +47,17 @@ export const redis: Library = {
       start: (handoffs, [client]: [object], args: [string, ...unknown[]]) => onEvent(handoffs, client, args[0], args),
     },
     {
+      file: nodeRedisClient,
+      call: /commands_queue_1\.default/,
+      isOptional: true,
+      values: 'this.options',
+      start: (_, [options]: [unknown]) => noteClient(options),
+    },
+    {
       file: /\/lib\/client\/commands-queue\.js$/,
       inside: /addCommand/,
       values: 'args',
-      start: (handoffs, [args]: [unknown[]]) => onCommand(handoffs, args, args[0], () => args.slice(1)),
+      start: (handoffs, [args]: [unknown[]]) => onCommand(handoffs, args, args[0], () => args.slice(1), nodeRedisOptions),
     },
     {
       file: /\/lib\/client\/commands-queue\.js$/,
@@ -52,7 +65,7 @@ export const redis: Library = {
       isOptional: true,
       values: 'commands',
       start(handoffs, [commands]: [{ args: unknown[] }[]]) {
-        for (const { args } of commands) onCommand(handoffs, args, args[0], () => args.slice(1));
+        for (const { args } of commands) onCommand(handoffs, args, args[0], () => args.slice(1), nodeRedisOptions);
       },
     },
     {
@@ -87,10 +100,15 @@ export const redis: Library = {
       call: /listener/,
       values: 'listener',
       start: (handoffs, [listener]: [object], [payload, channel]: unknown[]) =>
-        onPublication(handoffs, listener, channel, payload, listener),
+        onPublication(handoffs, listener, channel, payload, listener, nodeRedisOptions),
     },
   ],
 };
+
+function noteClient(options: unknown): void {
+  const isOnlyServer = nodeRedisOptions === undefined || redisDatabaseOf(nodeRedisOptions) === redisDatabaseOf(options);
+  nodeRedisOptions = isOnlyServer ? (options ?? {}) : { port: unknownPort };
+}
 
 /** The program gets the reply in another shape. */
 function offerResult({ takers }: Handoffs, reply: unknown): CallObserver | undefined {
@@ -101,7 +119,7 @@ function offerResult({ takers }: Handoffs, reply: unknown): CallObserver | undef
 function onEvent(handoffs: Handoffs, client: object, event: string, args: readonly unknown[]): CallObserver | undefined {
   const listener = publicationEvents.test(event) ? dataProperty(dataProperty(client, '_events'), event) : undefined;
   if (listener === undefined) return undefined;
-  const handling = onPublication(handoffs, listener as object, args.at(-2), args.at(-1), listener);
+  const handling = onPublication(handoffs, listener as object, args.at(-2), args.at(-1), listener, client);
   const promiseOfListener = handoffs.settlements.captureNext();
   return {
     returned() {

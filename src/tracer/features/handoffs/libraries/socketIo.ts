@@ -38,6 +38,7 @@ export const socketIo: Library = {
   name: 'Socket.IO',
   kind: 'event',
   hasOwnMessages: true,
+  hasDataInChannels: true,
   packages: { 'socket.io': ['4.5', '5'], 'socket.io-client': ['4.5', '5'] },
   points: [
     ...pointsOf(server, 'server', 'client'),
