@@ -36,24 +36,35 @@ class Waiter extends Given {
   }
 }
 
-/** Returns a function that logs the lines if they have changed. */
-export function watchWaitingLines(sites: Sites, log: ThreadLog): () => void {
+/**
+ * `findLine` gets the line from probes instead of a stack, which is faster.
+ * `log` writes the lines if they have changed, and `restart` forgets them for the next run of a warm process.
+ */
+export function watchWaitingLines(sites: Sites, log: ThreadLog, findLine?: () => string | undefined): { log(): void; restart(): void } {
   const lines = new Map<string, Line>();
   const createLine = (): Line => ({ pending: 0 });
   let stacks = 0;
   let logged = '';
 
+  const findInStack = (): string | undefined => (++stacks > max.stacks ? unknownLine : sites.findUserLine(max.frames, init));
+
   function init(promise: object, awaited: object | undefined): void {
     if (awaited === undefined) return;
-    const name = ++stacks > max.stacks ? unknownLine : sites.findUserLine(max.frames, init);
+    const name = findLine === undefined ? findInStack() : findLine();
     if (name !== undefined) new Waiter(promise, entryOf(lines, name, createLine));
   }
 
   process.getBuiltinModule('node:v8').promiseHooks.createHook({ init, settled: Waiter.settle });
-  return () => {
+  const restart = (): void => {
+    lines.clear();
+    stacks = 0;
+    logged = '';
+  };
+  const logChange = (): void => {
     for (const [name, { pending }] of lines) if (pending === 0) lines.delete(name);
     const waiting = Array.from(lines, ([name, { pending }]) => `${pending} at ${name}`).sort();
     if (waiting.join() !== logged) log.write(['waiting', waiting]);
     logged = waiting.join();
   };
+  return { log: logChange, restart };
 }

@@ -4,6 +4,7 @@ import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts
 import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
 import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
+import { describeObstacle } from '../../model/schedule/keptRunner.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
@@ -32,9 +33,9 @@ const minShrinkingMs = 180_000;
 export async function exploreCommand(request: ExploreRequest, installation: Installation): Promise<ExplorationReport> {
   const startMs = performance.now();
   const session = openSession(request, installation);
-  const { command, path } = session;
+  const { command, path, saving } = session;
   let restoreFile: (() => void) | undefined;
-  const keptRuns = new KeptRuns(command, () => exploration.usualErrors);
+  const keptRuns = new KeptRuns(command, () => exploration.usualErrors, request.maxRuns);
   const exploration: Exploration = new Exploration(createRunner(session, keptRuns), {
     ...request,
     jobs: () => jobsOf(request, command.servers.all.length > 0),
@@ -42,7 +43,9 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     onFailure(found: ExplainedFailure): void {
       if (request.onInterim === undefined) return;
-      restoreFile ??= rememberFile(path);
+      saving.save(path, () => {
+        restoreFile ??= rememberFile(path);
+      });
       request.onInterim(reportOf({ kind: 'failure', failure: keepFailure(found, exploration.usualErrors, session) }, false));
     },
   });
@@ -51,11 +54,13 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     ...verdict,
     ...(isFinal && describeOutcomes(exploration, session)),
     doubts: [...exploration.doubts, ...(verdict.kind === 'noFailure' ? keptRuns.doubts : []), ...command.limits.doubts],
+    freshProcesses: isFinal && keptRuns.obstacle ? describeObstacle(keptRuns.obstacle) : undefined,
     realFiles: command.limits.realFiles,
     servers: command.servers.all,
     hasReset: request.reset !== undefined,
     hasFailedOnUsedData: exploration.hasFailedOnUsedData,
-    file: path,
+    file: saving.pathIfSaved(path),
+    unsaved: saving.problem,
     runs: exploration.runs,
     orders: exploration.orders,
     durationMs: performance.now() - startMs,
@@ -65,11 +70,14 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     await unlessCanceled(exploration.explore(), request.signal);
     const { usualErrors, hasPassed, unconfirmed, waitingLines } = exploration;
     if (exploration.failure === undefined) {
-      restoreFile?.();
+      saving.save(path, () => restoreFile?.());
       const baseline =
         exploration.baseline && !hasPassed ? await withDeadlock(exploration.baseline, usualErrors, session) : exploration.baseline;
       const file = keepBaseline({ baseline, hasPassed, usualErrors }, session);
-      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)), file };
+      return {
+        ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)),
+        file: saving.pathIfSaved(file),
+      };
     }
     const found = { ...exploration.failure, failing: await withDeadlock(exploration.failure.failing, usualErrors, session) };
     const failure = keepFailure(found, usualErrors, session);

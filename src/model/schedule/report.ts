@@ -114,8 +114,8 @@ export interface LeftWaiting {
   readonly places: readonly string[];
 }
 
-/** `waiting`: it has ended while calls still waited, but not for each other. */
-export type Ending = 'passed' | 'failed' | 'deadlock' | 'waiting' | 'timeout';
+/** `waiting`: it has ended while calls still waited, but not for each other. `livelock`: only with `--all`, a loop would poll forever. */
+export type Ending = 'passed' | 'failed' | 'deadlock' | 'livelock' | 'waiting' | 'timeout';
 
 /** What some runs have printed, and how they have ended. */
 export interface Outcome {
@@ -123,6 +123,8 @@ export interface Outcome {
   readonly ending: Ending;
   /** Null if they have not failed. */
   readonly error: string | null;
+  /** Set if one order has given different messages. `error` is then one of them. */
+  readonly isErrorVarying?: true;
   readonly runs: number;
   /** Absolute path of a file for `replay`. */
   readonly schedule: string | null;
@@ -165,6 +167,10 @@ export type ExplorationReport = ExplorationVerdict & {
   readonly hasFailedOnUsedData?: boolean;
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
+  /** Set if a file of the search could not be written: the first such file, and the reason. `file` is null if it is missing too. */
+  readonly unsaved?: string | undefined;
+  /** Set if the runs could not share a process: a sentence with the reason. */
+  readonly freshProcesses?: TranslatableText | undefined;
   /** Failures come first. Missing with `--faults`. */
   readonly outcomes?: readonly Outcome[];
   /** Set if nearly every run has printed something else. `outcomes` then has one entry for each ending, without output. */
@@ -173,6 +179,8 @@ export type ExplorationReport = ExplorationVerdict & {
   readonly fitsAllOrders?: boolean;
   /** Only with `--all`: whether all orders were tried. If not, `doubts` says why. */
   readonly isComplete?: boolean;
+  /** Only with `--all`, if it has stopped early: the absolute path of the file for `--continue`. */
+  readonly state?: string | undefined;
   /** Only with `--faults`. */
   readonly tried?: TriedFaults;
 };

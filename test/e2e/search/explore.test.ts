@@ -133,6 +133,8 @@ setTimeout(() => fs.promises.stat('data'), 900);`,
     commandLine,
     'explore',
     '--allow=sleep',
+    // So short a search has no warm process, whose failure would be repeated once more.
+    '--runs=7',
     '--jobs=1',
     '--timeout=1h',
     '--out=a.json',
