@@ -63,7 +63,7 @@ const outputByOwner = oncePerTrace((trace) =>
   Map.groupBy(printedOutputOf(trace), ({ task, atNs }) => remoteOwnerAt(trace, task, atNs)?.span ?? -1),
 );
 
-/** The line that has sent a command or an outgoing call. For other activities: their first function, or else that of their span. */
+/** The line that has sent a command or an outgoing call. For other activities: their first function, or else the source of their span. */
 export function placeOfActivity(trace: Trace, span: SpanIndex): SourceLocation | null {
   const { spans, tasks } = trace;
   if (spans.kind[span] === spanCode.outgoing) return callerOf(trace, span).location;

@@ -43,7 +43,7 @@ function rankOf({ hasFailed, isUnfinished, isQueued }: FlowExtent): number {
   return [hasFailed, isUnfinished, isQueued, true].indexOf(true);
 }
 
-/** The first activity of the flow that has this one. A batch belongs to several flows, and gets that of its first item. */
+/** The first activity of the flow that has this one. A batch belongs to several flows, and gets the flow of its first item. */
 export function firstOfFlow(trace: Trace, span: SpanIndex): SpanIndex {
   const known = firstsOf(trace);
   // A damaged trace could lead back to a span.

@@ -31,7 +31,7 @@ interface Consumers {
   readonly maxConcurrent: number;
 }
 
-/** A remote call or a socket event has no queue: the time until its handler starts is that of the network. */
+/** A remote call or a socket event has no queue: the time until its handler starts is spent in the network. */
 function hasQueue(kind: HandoffKind): boolean {
   return kind !== 'rpc' && kind !== 'event';
 }

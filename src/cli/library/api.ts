@@ -141,7 +141,7 @@ export interface Activity {
   readonly queuedNs: number | null;
   /** Of the link to its parent. */
   readonly basis: 'recorded' | 'presumed';
-  /** The line that threw its error, or else that of its function or call. */
+  /** The line that threw its error, or else the line of its function or call. */
   readonly place: Place | null;
   readonly error: string | null;
   /** The lines that it printed. */

@@ -207,7 +207,7 @@ export class MessageOperationsBuilder {
     if (fact.kind === 'handoffSettled' || fact.hasOwnMessage) return void this.#handoffs.set(fact, -1);
     if (!this.#indexOf.has(brokerEndpoint)) this.#open(brokerEndpoint, codeOf(transports, 'broker'), '', fact.timeNs);
     const kind = fact.kind === 'handoffSent' ? 'send' : 'receive';
-    // The next name in the records is that of the last write.
+    // The next name in the records belongs to the last write.
     const lastSend = this.#lastSend;
     this.#handoffs.set(fact, this.add(kind, fact.timeNs, addEvent(kind), brokerEndpoint, 0, 0));
     this.#lastSend = lastSend;

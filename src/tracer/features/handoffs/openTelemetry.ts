@@ -47,7 +47,7 @@ export class OtelSpans {
   readonly #budget: RequestBudget;
   /** By tracer of OpenTelemetry. Each instrumentation has its own. */
   readonly #isOfUser = new SafeWeakMap<object, boolean>();
-  /** By the context of a span: the id of its activity, or else that of its nearest ancestor with one. */
+  /** By the context of a span: the id of the activity of that span or of its nearest ancestor with one. */
   readonly #nearest = new SafeWeakMap<object, number>();
   readonly #open = new SafeWeakMap<Span, Activity>();
 
