@@ -1,4 +1,4 @@
-// `explore --all`, and the outcomes of every search.
+// `explore --all`, and the outcomes of every search. Long because its tables have a small program for each kind of state.
 
 import { appendFileSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';

@@ -1,4 +1,4 @@
-// The flows of a trace, as the command, the library, the lanes and OTLP show them.
+// The flows of a trace, as the command, the library, the lanes and OTLP show them. Long because all of them share its drawn traces.
 
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,5 @@
 // Words how many requests, jobs or handlers have failed, and how.
 
-import { errorText } from '../../errors/recordedErrors.ts';
 import { activityCode, servedCodes, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
@@ -10,6 +9,7 @@ import { omittedActivities } from '../../activities/omittedRequests.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { lastAttemptOf } from '../../attribution/handoffs.ts';
 import { errorTextWithTable } from '../../errors/errorPath.ts';
+import { errorText } from '../../errors/recordedErrors.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { Failure } from './failures.ts';
 
