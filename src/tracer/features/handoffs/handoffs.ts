@@ -11,7 +11,7 @@ import { OmittedActivities, RequestBudget } from '../requests/requestBudget.ts';
 import { ServedActivities } from '../requests/servedActivities.ts';
 import { Handling, type HandlingContext } from './handling.ts';
 import type { Delivery, LibraryTraits, Outgoing } from './items.ts';
-import { Keys } from './keys.ts';
+import { Keys, withoutMailAddresses } from './keys.ts';
 import { Sent } from './sent.ts';
 import { type Settlements, settlementsOf } from './settlements.ts';
 import { Takers } from './takers.ts';
@@ -25,6 +25,9 @@ const notes = {
 const sendRate = { perSecond: 100, burst: 1000 };
 /** Limits the checks of open handlers to about 0.2% of the time. */
 const intervalPerHandlingNs = 50_000;
+
+/** A name is much shorter, and a search for mail addresses takes quadratic time. */
+const maxKeyLength = 500;
 
 const takersOf = shared(({ recorder }) => new Takers(recorder));
 
@@ -71,7 +74,7 @@ export class Handoffs {
 
   /** The parts of a key that are in the program's source; empty if there are none. */
   spelledName(key: string): string {
-    return namesOf(this.#tracer)?.ofTopic('', key) ?? '';
+    return namesOf(this.#tracer)?.ofTopic('', withoutMailAddresses(key.slice(0, maxKeyLength))) ?? '';
   }
 
   /** The running code sends something. At level `watch`, only an id can link it, so a send without one gets no record. */

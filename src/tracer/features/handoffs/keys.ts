@@ -16,6 +16,11 @@ const word = /^(?:[a-z]{0,24}|[A-Z]{1,24}|[A-Za-z][a-z]{1,15}(?:[A-Z]{1,4}[a-z]{
 const uuid = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/gi;
 const mailAddress = /[^\s/:]+@[^\s/:]+/g;
 
+/** Each becomes a number, which no name keeps. */
+export function withoutMailAddresses(text: string): string {
+  return text.replace(mailAddress, '00');
+}
+
 export class Keys {
   readonly #links: Links;
   readonly #library: string;
@@ -79,8 +84,8 @@ export class Keys {
     if (known !== undefined) return known;
     const isKept = (segment: string): boolean => (!mayHaveData && word.test(segment)) || (/^[A-Za-z]/.test(segment) && spells(segment));
     const start = maskSecrets(text, 'name').slice(0, 4 * maxNameLength);
-    const segments = start.replace(mailAddress, '00').replace(uuid, '00').slice(0, maxNameLength);
-    const normalized = segments.replace(/[^\s./:#*>$]+/g, (part) =>
+    const segments = withoutMailAddresses(start).replace(uuid, '00').slice(0, maxNameLength);
+    const normalized = segments.replace(/[^\s./:#*>${}",]+/g, (part) =>
       isKept(part) ? part : part.replace(/[^_-]+/g, (each) => (isKept(each) ? each : ':id')),
     );
     const name = this.#limit('', normalized.replaceAll('::id', ':id').replace(/:id(?:[_-]?:id)+/g, ':id')).trimStart();
