@@ -124,6 +124,14 @@ export class Sites {
     return call !== undefined && basename(this.#scriptOf(call)!.path) === '.pnp.cjs';
   }
 
+  /** Whether no package is between the user's code and the running call of Node.js. `running`: as for {@link current}. */
+  isCalledByUserCode(running: Site | undefined): boolean {
+    const { call, userCode, isBackground } = this.#findCaller();
+    if (call !== undefined) return call === userCode;
+    if (isBackground || !running?.userCode) return false;
+    return running.call?.file === running.userCode.file;
+  }
+
   hasUserCodeOnStack(): boolean {
     return this.#findCaller().userCode !== undefined;
   }

@@ -105,9 +105,13 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
   const choices = isOnlyThread ? contract.plan.choices : undefined;
   const lookup = new FileLookup(internals);
-  watchFilesAndChildren(thread, actsForUser, (change) => {
-    warm?.noteFileChange(change.path);
-    accesses?.noteFileChange(change);
+  watchFilesAndChildren(thread, actsForUser, {
+    onChange(change) {
+      warm?.noteFileChange(change.path);
+      accesses?.noteFileChange(change);
+    },
+    // A package may be a loader, or may keep the program's data. "All" must be true in both cases.
+    isOfProgram: () => choices !== undefined || sites.isCalledByUserCode(steps.running?.site),
   });
   watchSharedMemory(resources, sites, logLimit);
   replaceRequestTimeouts(internals, () => time.nowMs);

@@ -1,10 +1,9 @@
 // Watches the files that user code writes and the programs that it starts, in scheduled and unscheduled runs.
 
 import type { SchedulerContract } from '../model/schedule/contract.ts';
-import type { FileChange } from '../model/schedule/lockstep.ts';
 import { isInPackage } from '../model/userCode.ts';
 import { beforeSpawn, type Inheritance, passToProcess, passToWorkers, type Spawned } from './children/passOn.ts';
-import { watchWrites } from './files/realWrites.ts';
+import { type WriteListeners, watchWrites } from './files/realWrites.ts';
 import type { ProgramGuard } from './guard/programs.ts';
 import type { Internals } from './internals.ts';
 import { openLimitLog } from './limitLog.ts';
@@ -26,9 +25,9 @@ export interface WatchedThread {
 export function watchFilesAndChildren(
   { internals, folder, contract, inheritance, programs }: WatchedThread,
   actsForUser: (spawned: Spawned) => boolean,
-  onChange?: (change: FileChange) => void,
+  listeners: WriteListeners,
 ): void {
-  if (contract.folders) watchWrites(internals, contract.folders, openLimitLog(internals, folder), undefined, onChange);
+  if (contract.folders) watchWrites(internals, contract.folders, openLimitLog(internals, folder), listeners);
   beforeSpawn(internals, (spawned) => {
     const isOfUser = actsForUser(spawned);
     passToProcess(spawned, inheritance, isOfUser);
@@ -41,8 +40,9 @@ export function watchFilesAndChildren(
 export function watchUnscheduled(thread: WatchedThread, isInTool: boolean): void {
   const { internals, project, scripts } = thread;
   const sites = new Sites(internals, project, { name: '', write: () => undefined }, scripts);
-  watchFilesAndChildren(thread, ({ file }) => {
+  const actsForUser = ({ file }: Spawned): boolean => {
     if (sites.isLoadingModule()) return false;
     return !isInTool || sites.hasUserCodeOnStack() || !isInPackage(project.pathOf(file));
-  });
+  };
+  watchFilesAndChildren(thread, actsForUser, { isOfProgram: () => sites.isCalledByUserCode(undefined) });
 }

@@ -7,6 +7,7 @@ import { services } from '../../model/kinds/serviceKinds.ts';
 import { type RealAction, type Refusal, refusalsFileName } from '../../model/schedule/consent.ts';
 import type { Limit } from '../../model/schedule/limits.ts';
 import { findOutsideServers, findPeer, type Peer, type ServerLogLine, serversFileName } from '../../model/schedule/servers.ts';
+import { isInPackageFolder } from '../../model/userCode.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { type AllowList, isBelow, valueFor } from './allowList.ts';
 import { isDatagramPortInUse, isPortInUse } from './isPortInUse.ts';
@@ -82,8 +83,9 @@ export class FileActions {
     });
   }
 
+  /** The project itself can be in the temporary folder, and its copy only links to its packages. */
   #isTemporary(path: string): boolean {
-    return this.#temporaryFolders.some((folder) => isBelow(path, folder));
+    return !isInPackageFolder(path) && this.#temporaryFolders.some((folder) => isBelow(path, folder));
   }
 
   #isCreated(path: string): boolean {

@@ -11,13 +11,19 @@ import { FileLookup, isInside } from './fileLookup.ts';
 const toolCaches =
   /\/(?:node_modules\/\.(?:cache|vite[^/]*)|\.npm|_cacache|_update-notifier-last-checked|_logs\/[^/]+-debug-\d+\.log)(?:\/|$)/;
 
+export interface WriteListeners {
+  readonly onScratchChange?: (change: FileChange) => void;
+  readonly onChange?: (change: FileChange) => void;
+  /** Whether the running call is the program's own. Its change of a cache then counts, because a later run would see it. */
+  readonly isOfProgram?: () => boolean;
+}
+
 /** Call it before file operations are held. */
 export function watchWrites(
   internals: Internals,
   folders: WritableFolders,
   logLimit: LogLimit,
-  onScratchChange?: (change: FileChange) => void,
-  onChange?: (change: FileChange) => void,
+  { onScratchChange, onChange, isOfProgram }: WriteListeners = {},
 ): FileLookup {
   const lookup = new FileLookup(internals);
   const own = folders.own.map((folder) => lookup.realPathOf(folder));
@@ -26,7 +32,7 @@ export function watchWrites(
     if (isInside(change.path, own)) return;
     onChange?.(change);
     if (isInside(change.path, scratch)) onScratchChange?.(change);
-    else if (!toolCaches.test(change.path.replaceAll(sep, '/')))
+    else if (!toolCaches.test(change.path.replaceAll(sep, '/')) || isOfProgram?.())
       logLimit('realFile', change.path, findOutermostMissing(change.path, lookup));
   });
   return lookup;

@@ -27,6 +27,8 @@ const program = `import fs from 'node:fs';
   fs.symlinkSync('link/dangling', 'ahead');
   fs.writeFileSync('ahead', 'x');
   new DatabaseSync('link/db').exec('create table t(v)');
+  fs.mkdirSync('link/.npm');
+  await fs.promises.writeFile('link/.npm/own', 'x');
   execFileSync(process.execPath, ['-e', 'fs.writeFileSync("link/ofChild", "x")']);
 
   // None of these changes a real file.
@@ -55,7 +57,7 @@ it.each(nodes)('the first run names the real files that it has changed, in Node.
   onTestFinished(() => command.dispose());
   expect(await command.run({ seed: 0, delays: {} }, false)).toMatchObject({ ended: 0, output: '' });
   const names = ['absolute', 'callback', 'changed', 'copied', 'dangling', 'db', 'deleted', 'new/folder', 'ofChild', 'promise', 'renamed'];
-  expect(command.limits.realFiles).toEqual(names.map((name) => join(volume, name)));
+  expect(command.limits.realFiles).toEqual(['.npm', '.npm/own', ...names].map((name) => join(volume, name)));
 });
 
 it.each([[['app.js']], [['--faults=power', '--start=node app.js']]])(

@@ -10,6 +10,7 @@ import { scheduleSearchReport } from '../../../src/report/scheduleSearch.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { decidingOrderOf } from '../../../src/viewmodel/own/decidingOrder.ts';
 import { commandLine, makeFolder, start } from '../../unit/cli/commandLine.ts';
+import { writeFiles } from '../projects/project.ts';
 import { launchHere } from '../support/launchHere.ts';
 
 const sleep = 'const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));\n';
@@ -191,6 +192,17 @@ it.each([
 ])('does not claim all orders if %s', async (_, source, doubt) => {
   const { report, doubts } = await exploreAll(source);
   expect({ isComplete: report.isComplete, doubts }).toEqual({ isComplete: false, doubts: [expect.stringContaining(doubt)] });
+});
+
+it('takes a cache in node_modules for a real file, also if a package writes it', async () => {
+  const files = {
+    'app.cjs': `${sleep}for (const name of 'ab') sleep(1).then(() => console.log(name, require('keeper').keep()));`,
+    'node_modules/keeper/index.js': "exports.keep = () => require('fs').mkdirSync('node_modules/.cache', { recursive: true });",
+  };
+  const cwd = makeFolder();
+  writeFiles(cwd, files);
+  const { code, stderr } = await launchHere(cwd, ['explore', '--all', 'app.cjs']);
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringMatching(/--allow \S*\.cache/) });
 });
 
 it('needs one run for tasks that share nothing', async () => {
