@@ -36,6 +36,8 @@ interface ConsumerFacts {
   readonly numberSpot?: number;
   /** Of `enter`: the first line at which the function uses a variable that has no spot. */
   readonly gapLine?: number;
+  /** Of `enter`: it starts the value of a field, or the default of the parameter at `position`. These run before the body of a call. */
+  readonly isInitializer?: boolean;
 }
 
 export type ConsumedSpot = PlannedSpot & ConsumerFacts;

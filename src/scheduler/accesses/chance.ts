@@ -4,11 +4,14 @@
 //     await sleep(ms);                               so is the parameter of `sleep`, which ends as the duration of a timer
 //     console.log(ms);                               any other use makes the program depend on chance
 
+import { types } from 'node:util';
 import type { ConsumedSpot } from '../../model/facts/consumers.ts';
 import type { Call, Frame, Scope } from './frames.ts';
 
 export interface RandomRow {
   readonly spot: ConsumedSpot;
+  /** The first spot of its function. */
+  readonly start: ConsumedSpot;
   readonly frame: Frame;
   readonly value: unknown;
   /** Of the variable that the spot reads or sets. */
@@ -59,13 +62,15 @@ export class Chance {
 
   /** Returns whether the value is a random number. */
   noteValue(row: RandomRow): boolean {
-    if (!this.#hasDrawn || !isRandom(row)) return false;
+    if (!this.#hasDrawn) return false;
+    if (mayReadRandomParameter(row)) this.#onDependence();
+    if (!isRandom(row)) return false;
     if (!this.#passOn(row)) this.#onDependence();
     return true;
   }
 
   /** Returns false if the number goes where it is not followed. */
-  #passOn({ spot, frame, value, variable }: RandomRow): boolean {
+  #passOn({ spot, start, frame, value, variable }: RandomRow): boolean {
     if (typeof value !== 'number') return false;
     if (spot.role === 'declaration' || spot.role === 'parameter') {
       variable?.scope.randomKeys.add(variable.key);
@@ -75,15 +80,23 @@ export class Chance {
     if (spot.numberSpot !== undefined) return markSpot(frame, spot.numberSpot);
     if (spot.consumer?.kind === 'argument') return this.#passToCall(frame.callOf(spot.consumer.call), spot.consumer.position);
     const { startedBy } = frame;
-    return spot.use === 'returned' && startedBy !== undefined && markSpot(startedBy.caller, startedBy.facts.result);
+    if (spot.use !== 'returned' || startedBy === undefined) return false;
+    return start.isInitializer ? this.#passToCall(startedBy, start.position!) : markSpot(startedBy.caller, startedBy.facts.result);
   }
 
   #passToCall(call: Call, position: number): boolean {
     if (this.#ofMath.has(call.callee)) return markSpot(call.caller, call.facts.result);
     if (!call.isProbed) return this.#durations.get(call.callee) === position;
     call.randomPositions.add(position);
-    return position > 0;
+    // A generator shows its parameters only at its first `next`, when its call is no longer known.
+    return position > 0 && !types.isGeneratorFunction(call.callee);
   }
+}
+
+/** A default can read the parameters before it, which no spot has shown yet. */
+function mayReadRandomParameter({ spot, start, frame, variable }: RandomRow): boolean {
+  const readsParameter = start.isInitializer === true && spot.role === 'variable' && variable?.scope.frame === frame;
+  return readsParameter && Boolean(frame.startedBy?.randomPositions.size);
 }
 
 function isRandom({ spot, frame, value, variable }: RandomRow): boolean {

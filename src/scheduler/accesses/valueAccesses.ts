@@ -79,7 +79,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     const returnsToCaller = role === 'exit' && !within.spots[0]!.isAsync;
     if (returnsToCaller) this.handed = [...frame.handedToCaller, ...this.handed];
     else if (role !== 'exit') this.handed = [];
-    this.#lastCall = undefined;
+    // The call that has started an initializer still has to enter its body.
+    this.#lastCall = returnsToCaller && within.spots[0]!.isInitializer ? frame.startedBy : undefined;
   }
 
   value(within: ProbedFunction, index: number, id: number, value: unknown, scope: number): void {
@@ -97,7 +98,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     if (spot.consumer !== undefined) this.#consume(value, spot.consumer, frame, within);
     // An iterator that yields promises gives them to a combinator, whose callbacks count together.
     if (spot.use === 'yielded') this.handed = [value, frame.iterated];
-    const isRandom = this.#chance.noteValue({ spot, frame, value, variable });
+    const isRandom = this.#chance.noteValue({ spot, start: within.spots[0]!, frame, value, variable });
     if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
     if (spot.role === 'item') this.trace.noteProgress(frame.firstStep);
   }

@@ -81,7 +81,7 @@ function isLeftAlone(path: IndexedPath, context: Context): boolean {
   return true;
 }
 
-function isConstant(node: Node): boolean {
+export function isConstant(node: Node): boolean {
   if (is(node, 'TemplateLiteral')) return node.expressions.length === 0;
   return node.type.endsWith('Literal') || takesName(node) || (is(node, 'Identifier') && node.name === 'undefined');
 }

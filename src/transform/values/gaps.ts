@@ -1,9 +1,9 @@
 // Finds the functions that use a variable without a spot, so that their values don't show all that they have read or written.
 //
-//     function wait(ms = delay) {}      the default of a parameter has no probe
+//     function wait({ ms } = usual) {}  V8 quotes the default of a pattern, so it has no probe
 //     next()[key].run()                 V8 quotes `key`, and a probe before the call of `next` would read it too early
 
-import { closest } from '../paths.ts';
+import { closest, contains } from '../paths.ts';
 import { outermost } from '../probePlaces.ts';
 import { bindingOf } from '../scopes.ts';
 import { keyOf } from '../state/writes.ts';
@@ -15,7 +15,7 @@ import type { Region } from './region.ts';
 
 const usesOfState: ReadonlySet<string> = new Set(['Identifier', 'ThisExpression', 'Super', 'PrivateName', 'Import', 'ImportExpression']);
 
-/** `regions`: by the function, field or program whose code each has. */
+/** `regions`: by the function, field, default or program whose code each has. */
 export function markGaps(regions: ReadonlyMap<Node, Region>, { tree, lines }: Walk): void {
   const open = [...childrenOf(tree.root)];
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
@@ -57,10 +57,11 @@ function hasSpot(path: IndexedPath, region: Region): boolean {
   return region.spotsByNode.has(node) || region.spotsOfTargets.has(outermost(path).node) || region.spotsOfTargets.has(node);
 }
 
-/** The probes know no call that owns `arguments`, or a variable of a namespace or a static block. */
+/** The probes know no call that owns `arguments`, a variable of a namespace or a static block, or a parameter for a function in a default. */
 function hasKnownScope(name: string, path: IndexedPath): boolean {
   const binding = bindingOf(name, path);
   if (binding === undefined) return name !== 'arguments';
   const owner = closest(binding.scope, (node) => isFunction(node) || is(node, 'TSModuleBlock', 'StaticBlock'));
-  return owner === undefined || isFunction(owner.node);
+  if (owner === undefined || !isFunction(owner.node)) return owner === undefined;
+  return contains(owner.node.body, path.node) || closest(path, isFunction)?.node === owner.node;
 }

@@ -10,15 +10,16 @@ import { topLevelName } from '../../model/userCode.ts';
 import { canBeBlock } from '../declarations.ts';
 import { generatorName } from '../generators.ts';
 import { declaredName, nameOfNode } from '../names.ts';
+import { closest, contains } from '../paths.ts';
 import { outermost, takesName } from '../probePlaces.ts';
 import { existsAtRuntime } from '../structure.ts';
-import { type FunctionNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { type FunctionNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { bodyOf, childOf, childrenOf, type IndexedPath } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { planBlindWrite } from './blindWrites.ts';
 import { describeConsumers } from './consumers.ts';
 import { literalKey } from './describe.ts';
-import { planner } from './expressions.ts';
+import { isConstant, planner } from './expressions.ts';
 import { markGaps } from './gaps.ts';
 import { patternProbes } from './patternReads.ts';
 import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region } from './region.ts';
@@ -60,6 +61,8 @@ function planInner(path: IndexedPath, context: Context): void {
   if (!existsAtRuntime(node) || !context.walk.mayProbe(path)) return;
   if (isFunction(node)) planFunction(path as IndexedPath<FunctionNode>, context);
   else if (is(node, 'ClassProperty', 'ClassPrivateProperty') && node.value && !takesName(node.value)) planField(path, node, context);
+  else if (context.walk.tracksAccesses && isDefaultOfParameter(path))
+    planDefault(path as IndexedPath<NodeOf<'AssignmentPattern'>>, context);
   else for (let child = path.firstChild; child !== undefined; child = child.nextSibling) planInner(child, context);
   planBlindWrite(path, context);
 }
@@ -77,9 +80,7 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   outer.regions.set(node, region);
   const context: Context = { ...outer, region, id, scopes: new Map(outer.scopes).set(node, id), isSecret: false };
   for (const each of childrenOf(path)) if (each !== body && !walk.compiled.restored.has(node)) planInner(each, outer);
-  const parameters = node.params
-    .filter((each) => !(is(each, 'Identifier') && each.name === 'this'))
-    .flatMap((each, at) => bindingProbes('parameter', each, path, { position: at + 1 }, context));
+  const parameters = parametersOf(node).flatMap((each, at) => bindingProbes('parameter', each, path, { position: at + 1 }, context));
   const reads = node.params.flatMap((each) => patternProbes(each, undefined, path, context));
   const mark = walk.tracksAccesses && node.params.some(hasPattern) ? patternMark : '';
   const start = `${mark}${id}=${probe(node.async ? 'y' : 'e')}(\0,${outerScopeOf(outer)});${joined([...parameters, ...reads])};`;
@@ -90,6 +91,35 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   if (contextOfValue(name, context).isSecret) for (const spot of region.spots) spot.isSecret ||= spot.use === 'returned';
   region.finish();
   walk.bodyProbes.set(node, { open: region.code(`var ${region.variables},${open}`), close: region.code(close) });
+}
+
+function parametersOf({ params }: FunctionNode): readonly Node[] {
+  return params.filter((each) => !(is(each, 'Identifier') && each.name === 'this'));
+}
+
+/** V8 quotes the default of a pattern in its errors, and names an anonymous function after its parameter. So these get no probe. */
+function isDefaultOfParameter(path: IndexedPath): boolean {
+  const { node } = path;
+  if (!is(node, 'AssignmentPattern') || !is(node.left, 'Identifier')) return false;
+  const value = unwrap(node.right);
+  return !isConstant(value) && !isFunction(value) && positionOfParameter(path) > 0;
+}
+
+/** From 1: the parameter that the node is a part of. 0 if there is none. */
+function positionOfParameter(path: IndexedPath): number {
+  const owner = closest(path, isFunction)?.node as FunctionNode | undefined;
+  return owner === undefined ? 0 : parametersOf(owner).findIndex((each) => contains(each, path.node)) + 1;
+}
+
+/** `ms = X` → `ms = z(site, f(site), 0, w(site,spot,id,X))`. It runs before the variables of its function exist. */
+function planDefault(path: IndexedPath<NodeOf<'AssignmentPattern'>>, outer: Context): void {
+  const { right } = path.node;
+  const region = new Region(right, { isInitializer: true, position: positionOfParameter(path) }, lastId, outer.walk);
+  outer.regions.set(right, region);
+  planner.wrapped(childOf(path, right), { ...outer, region, id: lastId }, { use: 'returned' });
+  const open = (): string => `${probe('z')}(\0,${probe('f')}(\0,${outerScopeOf(outer)}),0,`;
+  region.surround(right, open, () => ')');
+  region.finish();
 }
 
 function hasPattern(parameter: Node): boolean {
@@ -112,7 +142,7 @@ function planField(path: IndexedPath, node: NodeOf<'ClassProperty' | 'ClassPriva
   const { walk } = outer;
   const [value, key] = [childOf(path, node.value!), literalKey(node.key, node.computed)];
   if (key === undefined || walk.isLibrary(node)) return planInner(value, outer);
-  const region = new Region(node, { name: `${classNameOf(path, walk)}.${key}` }, lastId, walk);
+  const region = new Region(node, { name: `${classNameOf(path, walk)}.${key}`, isInitializer: walk.tracksAccesses }, lastId, walk);
   outer.regions.set(node, region);
   const context = contextOfValue(key, { ...outer, region, id: lastId, isSecret: false });
   const self = region.add('this', node, { name: 'this', use: 'holder' });

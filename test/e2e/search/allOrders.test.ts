@@ -150,6 +150,15 @@ it.each([
     `${sleep}(async () => { const ms = Math.random(); await sleep(ms); console.log(ms); })();`,
     'uses random numbers',
   ],
+  ['a default is random and printed', 'const show = (n = Math.random()) => console.log(n); setTimeout(() => show());', 'uses random'],
+  ['a default uses a random argument @variant', 'const f = (n, isLow = n < 1) => isLow; f(Math.random());', 'uses random'],
+  ['a random argument comes with a default @variant', 'const f = (n, m = Math.PI) => n < m; f(Math.random());', 'uses random'],
+  [
+    'a class with fields gets a random number @variant',
+    'class A { a = 1; constructor(n) { n < 1; } } new A(Math.random());',
+    'uses random',
+  ],
+  ['a generator gets a random number @variant', 'function* f(n) { n < 1; } const g = f(Math.random()); g.next();', 'uses random'],
   ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses random numbers'],
   ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
   [
@@ -233,6 +242,13 @@ it.each([
 ])('tries the inputs of Promise.all in both orders if %s', async (_, shared, inputs, first) => {
   const { outcomes } = await exploreAll(`${sleep}let n = 0; ${shared}\nPromise.all([${inputs}]).then(() => { ${first} console.log(n); });`);
   expect(outcomes).toEqual(['0: passed', '1: passed']);
+});
+
+it('understands the default of a parameter, also a random one for a sleep', async () => {
+  const source = `const sleep = (ms = Math.random() * 10) => new Promise((resolve) => setTimeout(resolve, ms));
+let isBusy = true; sleep().then(() => { isBusy = false; });
+(async () => { while (isBusy) await sleep(); console.log('a'); })();`;
+  expect(await exploreAll(source)).toMatchObject({ outcomes: ['a: passed'], doubts: [] });
 });
 
 it('lets a loop that polls wait, and names the line of a livelock', async () => {

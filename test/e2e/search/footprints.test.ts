@@ -33,6 +33,9 @@ const inConflict: Record<string, Pair> = {
   'pattern of a parameter': ['const a = { n: 0 }; const get = ({ n }) => n;', 'a.n = 1;', 'get(a);'],
   'pattern of a generator': ['const a = [0]; const b = { *get([n] = []) {} };', 'a[0] = 1;', 'b.get(a);'],
   'pattern of a constructor': ['const a = { n: 0 }; class A { constructor(...[{ n }]) {} }', 'a.n = 1;', 'new A(a);'],
+  'default of a parameter': ['let n = 0; const get = (m = n) => m;', 'n = 1;', 'get();'],
+  'default in a pattern': ['const a = { n: 0 }; const get = ({ m = a.n } = {}) => m;', 'a.n = 1;', 'get();'],
+  'default that changes something': ['const a = []; const add = function (m, n = a.push(m)) {};', 'add(1);', '[1].map((m) => add(m));'],
   template: ['const b = [0]; const a = [b];', 'b[0] = 1;', 'const text = `$' + '{a}`;'],
   'views of one buffer': ['const a = new Int32Array(1); const b = new Uint8Array(a.buffer);', 'a[0] = 1;', 'const n = b[0];'],
   date: ['const a = new Date(0);', 'a.setTime(1);', 'const n = a.getTime();'],
@@ -64,6 +67,7 @@ const independent: Record<string, Pair> = {
   elements: ['const a = [0, 0]; const i = 1;', 'a[0] = 1;', 'a[i] = 1;'],
   instances: ['class A { list = []; add() { this.list.push(1); } } const all = [new A(), new A()];', 'all[0].add();', 'all[1].add();'],
   'loops of one function': ['const work = () => { for (let i = 0; i < 2; i++) Math.abs(i); };', 'work();', 'work();'],
+  defaults: ['const n = 1; const get = (a = n, b = a + 1) => b;', 'get();', 'get();'],
   'reading methods': ['const a = [1, 2];', 'a.includes(1);', 'for (const each of a) JSON.stringify(a);'],
   'reads of files': ['', "fs.existsSync('a');", "fs.existsSync('a');"],
   'different files': ['', "fs.writeFileSync('h', '1');", "fs.writeFileSync('i', '1');"],
@@ -140,7 +144,7 @@ it('tells the callbacks whose order can matter from those that are independent',
 });
 
 it.each<[string, Pair]>([
-  ['a default of a parameter', ['let n = 0; const get = (m = n) => m;', 'get();', '']],
+  ['a default that keeps a parameter', ['const get = (n, read = () => n) => read();', 'get();', '']],
   ['an operand that may be skipped @variant', ['const a = []; const b = [];', '(a || b).push(1);', '']],
   ['a proxy @variant', ['const a = new (Reflect.get(globalThis, "Proxy"))({}, {});', 'a.x;', '']],
   ['a weak map @variant', ['const a = new WeakMap();', 'a.get(a);', '']],
