@@ -18,7 +18,9 @@ export interface AllOrdersRequest extends ExploreRequest {
   readonly continued?: string | undefined;
 }
 
-type SavedState = OrdersState & { readonly limits: readonly Limit[] };
+interface SavedState extends OrdersState {
+  readonly limits: readonly Limit[];
+}
 
 /** Starting another warm process takes as long as so many runs. */
 const runsBeforeFurtherJobs = 30;

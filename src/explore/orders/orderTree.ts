@@ -16,8 +16,7 @@ import type { Choice, ChoiceName, ChoicePlan } from '../../model/schedule/choice
 import { areInConflict } from './conflicts.ts';
 import { findReversals, type Sleeper } from './races.ts';
 
-interface Node {
-  readonly parent: Node | undefined;
+interface NodeFacts {
   /** The choice that leads here from the parent. */
   readonly choice: ChoiceName;
   readonly depth: number;
@@ -28,6 +27,14 @@ interface Node {
   readonly branches: ChoiceName[];
   /** The branches that have run. */
   readonly tried: Sleeper[];
+}
+
+interface Node extends NodeFacts {
+  readonly parent: Node | undefined;
+}
+
+interface SavedNode extends NodeFacts {
+  readonly parent: number | undefined;
 }
 
 interface Branch {
@@ -45,7 +52,7 @@ export interface Attempt {
 /** The open branches with the nodes above them, for JSON. A number is an index in `nodes`, where a parent precedes its children. */
 export interface TreeState {
   readonly hasDiverged: boolean;
-  readonly nodes: readonly (Omit<Node, 'parent'> & { readonly parent: number | undefined })[];
+  readonly nodes: readonly SavedNode[];
   readonly open: readonly { readonly node: number; readonly name: ChoiceName }[];
 }
 

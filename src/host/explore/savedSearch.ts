@@ -13,7 +13,24 @@ import { restoreFolderOf, stemOf } from './savedFailure.ts';
 import type { CommandRequest } from './slots.ts';
 
 /** Hashes of all that decides the orders of a program. "All" would be false if one of them changed in the middle of a search. */
-export type SearchIdentity = Readonly<Record<'command' | 'environment' | 'files' | 'version', string>>;
+export interface SearchIdentity {
+  readonly command: string;
+  readonly environment: string;
+  readonly files: string;
+  readonly version: string;
+  /** Only for naming the variables that have changed. By name: a hash that is too short to confirm a guess of a secret. */
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+type Part = Exclude<keyof SearchIdentity, 'variables'>;
+
+interface SearchFile {
+  readonly version: number;
+  readonly identity: SearchIdentity;
+  /** Of the state's JSON. */
+  readonly checksum: string;
+  readonly state: unknown;
+}
 
 interface FileVersion {
   readonly path: string;
@@ -21,8 +38,9 @@ interface FileVersion {
   readonly changedAtMs: number | undefined;
 }
 
-const layoutVersion = 1;
-const changes: SearchIdentity = {
+export const searchFileVersion = 1;
+const shortHashLength = 2;
+const changes: Readonly<Record<Part, string>> = {
   command: 'the command or the seed has changed',
   environment: 'an environment variable has changed',
   files: 'a file of the project has changed',
@@ -48,6 +66,7 @@ export function identifySearch(request: CommandRequest, seed: number, startedAtM
     environment: hashOf(variables.sort()),
     files: hashOf([files, hasChangedSince && startedAtMs]),
     version: hashOf([scheduler, commandLine(request)[0]].map(versionOf)),
+    variables: Object.fromEntries(variables.map((each) => [each[0], hashOf(each).slice(0, shortHashLength)])),
   };
 }
 
@@ -55,7 +74,7 @@ export function identifySearch(request: CommandRequest, seed: number, startedAtM
 export function saveSearch(path: string, identity: SearchIdentity, state: unknown): void {
   const text = JSON.stringify(state);
   restoreFolderOf(path);
-  const file = `{"version":${layoutVersion},"identity":${JSON.stringify(identity)},"checksum":"${hashOf(text)}","state":${text}}\n`;
+  const file = `{"version":${searchFileVersion},"identity":${JSON.stringify(identity)},"checksum":"${hashOf(text)}","state":${text}}\n`;
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(file)]));
 }
 
@@ -69,12 +88,19 @@ export function readSearchState(path: string, identity: SearchIdentity): unknown
   } catch (error) {
     throw refuse(`this file can't be read (${describeSystemError(error)})`);
   }
-  const file = valueOrNull(() => JSON.parse(text) as { version?: number; identity?: SearchIdentity; checksum?: string; state?: unknown });
-  if (file?.version !== layoutVersion || file.checksum !== hashOf(JSON.stringify(file.state ?? null)))
+  const file = valueOrNull(() => JSON.parse(text) as Partial<SearchFile>);
+  if (file?.version !== searchFileVersion || file.checksum !== hashOf(JSON.stringify(file.state ?? null)))
     throw refuse('this is not the saved state of a search of this version');
-  const changed = (Object.keys(changes) as (keyof SearchIdentity)[]).find((part) => file.identity?.[part] !== identity[part]);
-  if (changed !== undefined) throw refuse(changes[changed]);
-  return file.state;
+  const changed = (Object.keys(changes) as Part[]).find((part) => file.identity?.[part] !== identity[part]);
+  if (changed === undefined) return file.state;
+  const names = changed === 'environment' ? listChanged(file.identity?.variables ?? {}, identity.variables) : [];
+  throw refuse(names.length === 0 ? changes[changed] : `${changes[changed]} (${names.join(', ')})`);
+}
+
+function listChanged(before: SearchIdentity['variables'], now: SearchIdentity['variables']): readonly string[] {
+  return Object.keys({ ...before, ...now })
+    .filter((name) => before[name] !== now[name])
+    .sort();
 }
 
 function listVersions(folder: string): readonly FileVersion[] {

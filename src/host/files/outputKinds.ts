@@ -6,7 +6,7 @@ import { containerMagic } from '../../model/stored/container.ts';
 import { isOwn } from '../../ownFiles/ownFiles.ts';
 import { openSource } from './fileBytes.ts';
 
-type OutputKind = 'trace' | 'schedule' | 'export';
+type OutputKind = 'trace' | 'schedule' | 'search' | 'export';
 
 /**
  * The starts of the exports of all releases: HTML, NDJSON, SVG, Mermaid, OTLP, Chrome JSON, CPU profile and ShiViz. They are compared
@@ -25,10 +25,11 @@ const exportStarts: readonly RegExp[] = [
   /^\(\?<host>\\S\*\)\(\?<clock>\{\.\*\}\)\\n\(\?<event>\.\*\)/,
 ];
 
-/** `name` matches names that only the product uses. An export has none. */
+/** `name` matches names that only the product uses. An export and a saved search have none. */
 const outputKinds: Readonly<Record<OutputKind, { readonly name?: RegExp; readonly starts: readonly RegExp[] }>> = {
   trace: { name: /\.ctrace$/, starts: [new RegExp(`^${containerMagic}`)] },
   schedule: { name: /\.schedule\.json$/, starts: [/^\{"version":\d+,"runId":/] },
+  search: { starts: [/^\{"version":\d+,"identity":\{"command":/] },
   export: { starts: exportStarts },
 };
 

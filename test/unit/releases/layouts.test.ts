@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { searchFileVersion } from '../../../src/host/explore/savedSearch.ts';
 import { manifestFileName, pauseFileName, segmentFileName } from '../../../src/model/contract/launch.ts';
 import { lookFileName, lookReasons } from '../../../src/model/contract/levels.ts';
 import { triggerKinds } from '../../../src/model/contract/triggers.ts';
@@ -122,6 +123,11 @@ async function describeTrace(): Promise<object> {
   };
 }
 
+async function describeSearch(): Promise<object> {
+  const file = await typeIn('src/host/explore/savedSearch.ts', 'SearchFile');
+  return { ...without(file, 'state'), state: await typeIn('src/cli/explore/exploreAllOrders.ts', 'SavedState') };
+}
+
 /** The view has selections and bookmarks, whose kinds are in a list of their own. */
 const withItemKinds = async (fields: Promise<Shape>): Promise<object> => ({ fields: await fields, itemKinds });
 
@@ -129,6 +135,7 @@ const layouts: readonly (readonly [name: string, version: number, describeLayout
   ['trace', formatVersion, describeTrace],
   ['schedule', scheduleFileVersion, () => typeIn('src/model/schedule/scheduleFile.ts', 'ScheduleFile')],
   ['schedule', clusterScheduleVersion, () => typeIn('src/model/schedule/scheduleFile.ts', 'ClusterScheduleFile')],
+  ['search', searchFileVersion, describeSearch],
   ['notes', storedVersions.notes, () => withItemKinds(typeIn('src/protocol/notes.ts', 'RunNotes'))],
   ['savedView', storedVersions.savedView, () => withItemKinds(typeIn('webview/host/savedView.ts', 'PersistedState'))],
   ['sharedView', storedVersions.sharedView, () => withItemKinds(typeIn('webview/share/sharedView.ts', 'SharedView'))],
