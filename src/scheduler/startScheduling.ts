@@ -165,6 +165,8 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   if (warm !== undefined) {
     resources.admits = (type) => warm.noteResource(type);
     warm.onEnd = () => waitingLines?.log();
+    // The exit unwinds like an error, which rejects whatever has waited for its caller.
+    warm.waitsOnlyForExit = () => accesses?.hasStoppedAtExit === true && waitingLines?.isEmpty() === true;
     warm.watch();
     if (accesses === undefined) warm.remember();
     // The tracer has some patches to make when the first file is loaded.

@@ -36,11 +36,16 @@ class Waiter extends Given {
   }
 }
 
-/**
- * `findLine` gets the line from probes instead of a stack, which is faster.
- * `log` writes the lines if they have changed, and `restart` forgets them for the next run of a warm process.
- */
-export function watchWaitingLines(sites: Sites, log: ThreadLog, findLine?: () => string | undefined): { log(): void; restart(): void } {
+interface WatchedLines {
+  /** Writes the lines if they have changed. */
+  log(): void;
+  /** Forgets them for the next run of a warm process. */
+  restart(): void;
+  isEmpty(): boolean;
+}
+
+/** `findLine` gets the line from probes instead of a stack, which is faster. */
+export function watchWaitingLines(sites: Sites, log: ThreadLog, findLine?: () => string | undefined): WatchedLines {
   const lines = new Map<string, Line>();
   const createLine = (): Line => ({ pending: 0 });
   let stacks = 0;
@@ -66,5 +71,5 @@ export function watchWaitingLines(sites: Sites, log: ThreadLog, findLine?: () =>
     if (waiting.join() !== logged) log.write(['waiting', waiting]);
     logged = waiting.join();
   };
-  return { log: logChange, restart };
+  return { log: logChange, restart, isEmpty: () => [...lines.values()].every(({ pending }) => pending === 0) };
 }

@@ -27,11 +27,12 @@ export class WarmRuns {
   }
 
   /** Returns the run as a new process would have had it. Null if `repeat` has shown something else, which is an obstacle too. */
-  async confirm(run: ScheduledRun, repeat: () => Promise<ScheduledRun>): Promise<ScheduledRun | null> {
+  async confirm(run: CommandRun, repeat: () => Promise<ScheduledRun>): Promise<ScheduledRun | null> {
     const { stdout, stderr } = run.streams!;
     const waitingLines = run.waitingLines ?? [];
     // Calls that wait at the same lines can still wait for different things.
-    const key = contentKey(JSON.stringify([run.ended, run.livelockAt, stderr, waitingLines, waitingLines.length > 0 && stdout]));
+    const mayDiffer = waitingLines.length > 0 && !run.waitsOnlyForExit;
+    const key = contentKey(JSON.stringify([run.ended, run.livelockAt, stderr, waitingLines, mayDiffer && stdout]));
     const verdict = await entryOf(this.#verdicts, key, async () => {
       const fresh = await repeat();
       const { deadlock, isLeftWaiting } = fresh;

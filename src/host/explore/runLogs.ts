@@ -31,6 +31,7 @@ interface RunFacts {
   isInTool?: true;
   livelockAt?: string;
   isWarm?: true;
+  waitsOnlyForExit?: true;
   obstacle?: Obstacle;
 }
 
@@ -96,6 +97,7 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     else if (line[0] === 'inTool') facts.isInTool = true;
     else if (line[0] === 'livelock') facts.livelockAt = line[1];
     else if (line[0] === 'warm') facts.isWarm = true;
+    else if (line[0] === 'waitsOnlyForExit') facts.waitsOnlyForExit = true;
     else if (line[0] === 'obstacle') facts.obstacle = line[1];
     else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
     else if (line[0] === 'waiting') waitingLines.set(name, line[1]);

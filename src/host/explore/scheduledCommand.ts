@@ -52,6 +52,8 @@ export interface CommandRun extends ScheduledRun {
   readonly isUnlikeFresh?: true;
   /** Whether the program's process may differ from a new one, because it has served an earlier run or was prepared for further ones. */
   readonly isWarm?: true;
+  /** Whether all calls at its waiting lines were waiting for the code that has called `process.exit`. */
+  readonly waitsOnlyForExit?: true;
   /** Set if the program's process could not serve another run. */
   readonly obstacle?: Obstacle;
 }
@@ -244,8 +246,8 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runner.run({ ...request, line, limitMs: this.limitMs && this.limitMs + (isChosen ? tracingMs : 0) })
         : this.#record(request, trace, options.recording?.()));
-      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt, isWarm, obstacle } =
-        readLogs(slot.logs, this.#request.recordsNames);
+      const { isWarm, waitsOnlyForExit, obstacle, ...logged } = readLogs(slot.logs, this.#request.recordsNames);
+      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt } = logged;
       hasFailedEarly = mode === 'schedule' && ended !== 0 && threads.length === 0;
       if (ended !== 0 && !this.#hasRun && mode !== 'duplicate') this.#slots.checkCopy(slot, output);
       return {
@@ -255,6 +257,7 @@ export class ScheduledCommand {
         ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0], livelockAt }),
         ...(isInTool && { isInTool }),
         ...(isWarm && { isWarm }),
+        ...(waitsOnlyForExit && { waitsOnlyForExit }),
         ...(obstacle && { obstacle }),
         ...(hasKeptRunner && { hasKeptRunner }),
         ...(hasKeptRunner && this.#runners.get(slot)!.isUnlikeFirstRun && { isUnlikeFresh: true }),

@@ -112,5 +112,7 @@ export type LogLine =
   | readonly ['notUnderstood', line: string]
   | readonly ['livelock', lines: string]
   | readonly ['warm']
+  /** The calls that were waiting at `process.exit` were all waiting for the code that has called it. */
+  | readonly ['waitsOnlyForExit']
   | readonly ['obstacle', obstacle: Obstacle]
   | readonly ['step', step: ScheduleStep];

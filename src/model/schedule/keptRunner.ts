@@ -24,7 +24,17 @@ export const resumeSignal = 'SIGUSR2';
 /** Why a process of the program can't serve another run, with the name of what is in the way. */
 export type Obstacle = readonly [kind: ObstacleKind, name: string];
 
-type ObstacleKind = 'addon' | 'feature' | 'resource' | 'otherThread' | 'change' | 'openFile' | 'option' | 'warning' | 'otherResult';
+type ObstacleKind =
+  | 'addon'
+  | 'feature'
+  | 'resource'
+  | 'otherThread'
+  | 'change'
+  | 'openFile'
+  | 'afterExit'
+  | 'option'
+  | 'warning'
+  | 'otherResult';
 
 const obstacleClauses: Readonly<Record<ObstacleKind, (name: string) => TranslatableText>> = {
   addon: (name) => translatableText('the program loads the native addon {0}', name),
@@ -33,6 +43,7 @@ const obstacleClauses: Readonly<Record<ObstacleKind, (name: string) => Translata
   otherThread: () => translatableText('the program waits for another thread or for native code'),
   change: (name) => translatableText('the program changes {0}', name),
   openFile: () => translatableText('the program leaves a file open'),
+  afterExit: () => translatableText('the program calls process.exit where a catch or finally would run next'),
   option: (name) => translatableText('Node.js has the option {0}', name),
   warning: () => translatableText('Node.js prints a warning only once in a process'),
   otherResult: () => translatableText('repeating a run gave another result'),

@@ -167,7 +167,7 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   countingLoop: (names) =>
     translatableText(
-      'A loop that polls and counts its passes was tried with at most {0} passes in a row while other callbacks waited: {1}.',
+      'A loop that polls, and counts its passes or uses code whose effects are unknown, was tried with at most {0} passes in a row while other callbacks waited: {1}.',
       { count: maxCountedPasses },
       names,
     ),

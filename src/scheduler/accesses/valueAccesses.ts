@@ -24,6 +24,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   /** The promise that was created last, until the parameters of its executor have been seen. */
   newPromise: object | null = null;
   trace: StepTrace = new StepTrace();
+  /** How many have started in this run. */
+  statements = 0;
   readonly #footprints: Footprints;
   readonly #heap: Heap;
   readonly #chance: Chance;
@@ -68,6 +70,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
 
   step(within: ProbedFunction, index: number, id: number, scope: number): void {
     const { role } = within.spots[index]!;
+    if (role === 'statement') this.statements++;
     if (role === 'enter') this.#enter(within, id);
     else this.newPromise = null;
     const frame = this.#resume(within, index, id);

@@ -46,6 +46,7 @@ export class Accesses {
   #platform: Platform = new Map();
   #run: RunParts & { readonly chance: Chance; readonly fileOverlaps: FileOverlaps };
   #runCount = 1;
+  #statementsAtExit: number | undefined;
 
   /** Create it before file operations are held, so that it sees them when they take place, but after the other observers of files. */
   constructor(internals: Internals, parts: AccessParts) {
@@ -62,6 +63,11 @@ export class Accesses {
 
   get hasCodeRun(): boolean {
     return this.#run.values.line !== undefined;
+  }
+
+  /** Whether the program has called `process.exit`, and has started no statement since. */
+  get hasStoppedAtExit(): boolean {
+    return this.#statementsAtExit === this.#run.values.statements;
   }
 
   /** Such as `bank.js:12`: the last line of the program that has run. */
@@ -96,6 +102,7 @@ export class Accesses {
   /** For the next run of a warm process. */
   restart(): void {
     this.#runCount++;
+    this.#statementsAtExit = undefined;
     this.#run = this.#createRun();
   }
 
@@ -104,6 +111,7 @@ export class Accesses {
   }
 
   noteExit(): void {
+    this.#statementsAtExit = this.#run.values.statements;
     this.#run.fileOverlaps.noteExit();
   }
 

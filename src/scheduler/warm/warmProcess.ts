@@ -37,12 +37,15 @@ const exitSignal = Symbol('process.exit');
 export class WarmProcess {
   /** Called wherever the run may end. */
   onEnd: (() => void) | undefined;
+  /** Asked when no code of the run is left to run. */
+  waitsOnlyForExit: (() => boolean) | undefined;
   readonly #parts: WarmParts;
   readonly #leftovers: Leftovers;
   readonly #restoreProcess = rememberProcess();
   #state: 'running' | 'exiting' | 'over' | 'paused' = 'running';
   #hasObstacle = false;
   #isCutShort = false;
+  #hasCalledExit = false;
   #code = 0;
   #runs = 1;
 
@@ -53,7 +56,7 @@ export class WarmProcess {
     for (const stream of [process.stdout, process.stderr])
       ((Reflect.get(stream, '_handle') as Methods).setBlocking as Method).call(Reflect.get(stream, '_handle'), true);
     this.#leftovers = new Leftovers(parts.internals, (obstacle) => this.#noteObstacle(obstacle));
-    beforeWrite(parts.internals, () => this.#exitIfOver());
+    beforeWrite(parts.internals, () => this.#stopLeftoverCode());
     intercept(process, 'exit', (exit, self, args) => this.#exit(() => Reflect.apply(exit, self, args), args));
     intercept(process, '_fatalException', (handle, self, args) => this.#crash(() => Reflect.apply(handle, self, args), args[0]));
     parts.timers.keepPending();
@@ -81,7 +84,7 @@ export class WarmProcess {
   }
 
   noteFileChange(path: string): void {
-    this.#exitIfOver();
+    this.#stopLeftoverCode();
     this.#leftovers.modules.noteFileChange(path);
   }
 
@@ -135,6 +138,7 @@ export class WarmProcess {
     if (this.#state !== 'over' && args[0] !== undefined) process.exitCode = args[0] as number;
     this.#isCutShort = true;
     if (this.#state === 'running') {
+      this.#hasCalledExit = true;
       this.#parts.onExit();
       this.#callExitListeners();
     } else if (this.#state === 'exiting') this.#finish(Number(process.exitCode ?? 0));
@@ -185,6 +189,12 @@ export class WarmProcess {
     if (this.#hasObstacle) this.#exitIfOver();
   }
 
+  /** If that happens in the first run, it probably does so in each, and preparing further processes would only cost time. */
+  #stopLeftoverCode(): void {
+    if (this.#state === 'over' && this.#hasCalledExit && this.#runs === 1) this.#parts.log.close(['obstacle', ['afterExit', '']]);
+    this.#exitIfOver();
+  }
+
   #exitIfOver(): void {
     if (this.#state !== 'over') return;
     this.#state = 'paused';
@@ -196,7 +206,8 @@ export class WarmProcess {
     const obstacle = this.#leftovers.remove();
     // A run that was cut short had no time to close its files, so the next process may stay longer.
     const isLasting = obstacle !== undefined && !(this.#isCutShort && obstacle[0] === 'openFile');
-    log.close(isLasting ? ['obstacle', obstacle] : undefined);
+    if (isLasting) log.close(['obstacle', obstacle]);
+    else log.close(this.waitsOnlyForExit?.() ? ['waitsOnlyForExit'] : undefined);
     const isWornOut = this.#runs === max.runs || process.memoryUsage.rss() > max.residentBytes;
     if (obstacle !== undefined || isWornOut || operations.inPool.size > 0) return this.#exitIfOver();
 

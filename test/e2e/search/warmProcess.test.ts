@@ -51,8 +51,22 @@ it('runs the microtasks of a listener of exit, but not its ticks @variant', asyn
 it('lets no code act after process.exit', async () => {
   const trap = join(makeFolder(), 'trap');
   const source = `try { process.exit(); } catch { require('fs').writeFileSync(${JSON.stringify(trap)}, ''); console.log('caught'); }`;
-  expect((await runThreeTimes(source)).outputs).toEqual(['', '', '']);
+  const { outputs, runs } = await runThreeTimes(source);
+  expect({ outputs, obstacle: runs[0].obstacle }).toEqual({ outputs: ['', '', ''], obstacle: ['afterExit', ''] });
   expect(existsSync(trap)).toBe(false);
+});
+
+it.each([
+  ['only its callers wait', 'main().then(() => {});', true],
+  ['another call waits too @variant', 'main(); new Promise(() => {}).then(() => {});', undefined],
+  ['code runs afterwards @variant', 'let wake; new Promise((r) => { wake = r; }).then(() => {}); main().catch(() => wake());', undefined],
+])('tells whether process.exit hides no deadlock if %s', async (_, start, expected) => {
+  const cwd = makeFolder({ 'app.cjs': `async function main() { await new Promise(setImmediate); process.exit(); }\n${start}` });
+  const run = await withScheduledCommand({ command: [process.execPath, 'app.cjs'], cwd }, (command) =>
+    command.chooseKeepingProcess(0, { prefix: [], avoided: [] }),
+  );
+  expect(run.waitingLines).not.toEqual([]);
+  expect(run.waitsOnlyForExit).toBe(expected);
 });
 
 it.each([
