@@ -142,7 +142,7 @@ function planField(path: IndexedPath, node: NodeOf<'ClassProperty' | 'ClassPriva
   const { walk } = outer;
   const [value, key] = [childOf(path, node.value!), literalKey(node.key, node.computed)];
   if (key === undefined || walk.isLibrary(node)) return planInner(value, outer);
-  const region = new Region(node, { name: `${classNameOf(path, walk)}.${key}`, isInitializer: walk.tracksAccesses }, lastId, walk);
+  const region = new Region(node, { name: `${classNameOf(path, walk)}.${key}`, isInitializer: walk.tracksAccesses === true }, lastId, walk);
   outer.regions.set(node, region);
   const context = contextOfValue(key, { ...outer, region, id: lastId, isSecret: false });
   const self = region.add('this', node, { name: 'this', use: 'holder' });
