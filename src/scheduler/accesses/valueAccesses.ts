@@ -24,6 +24,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   /** The promise that was created last, until the parameters of its executor have been seen. */
   newPromise: object | null = null;
   trace: StepTrace = new StepTrace();
+  /** How many have started in this run. */
+  statements = 0;
   readonly #footprints: Footprints;
   readonly #heap: Heap;
   readonly #chance: Chance;
@@ -68,6 +70,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
 
   step(within: ProbedFunction, index: number, id: number, scope: number): void {
     const { role } = within.spots[index]!;
+    if (role === 'statement') this.statements++;
     if (role === 'enter') this.#enter(within, id);
     else this.newPromise = null;
     const frame = this.#resume(within, index, id);
@@ -79,7 +82,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     const returnsToCaller = role === 'exit' && !within.spots[0]!.isAsync;
     if (returnsToCaller) this.handed = [...frame.handedToCaller, ...this.handed];
     else if (role !== 'exit') this.handed = [];
-    this.#lastCall = undefined;
+    // The call that has started an initializer still has to enter its body.
+    this.#lastCall = returnsToCaller && within.spots[0]!.isInitializer ? frame.startedBy : undefined;
   }
 
   value(within: ProbedFunction, index: number, id: number, value: unknown, scope: number): void {
@@ -97,7 +101,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     if (spot.consumer !== undefined) this.#consume(value, spot.consumer, frame, within);
     // An iterator that yields promises gives them to a combinator, whose callbacks count together.
     if (spot.use === 'yielded') this.handed = [value, frame.iterated];
-    const isRandom = this.#chance.noteValue({ spot, frame, value, variable });
+    const isRandom = this.#chance.noteValue({ spot, start: within.spots[0]!, frame, value, variable });
     if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
     if (spot.role === 'item') this.trace.noteProgress(frame.firstStep);
   }
