@@ -167,6 +167,8 @@ export class ScheduledCommand {
       options.keepsRunner === true && this.keptKind !== undefined && (this.keptKind === 'vitest' || recorded.length === 0);
     const runIn = async (slot: Slot, attempt: Attempt): Promise<CommandRun> => {
       signal.throwIfAborted();
+      // "All" is true only if no run can see an earlier one.
+      if (plan.choices !== undefined) slot.copy?.removeCaches();
       this.#checkPrograms(this.#slots.requestIn(slot), attempt);
       if (reset !== undefined) await runReset(reset, this.#slots.requestIn(slot));
       return this.#runInSlot(keepsRunner ? this.#keptSlotIn(slot, options) : slot, plan, recorded, { ...options, keepsRunner }, attempt);

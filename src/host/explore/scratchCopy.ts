@@ -81,6 +81,11 @@ export class ScratchCopy {
     }
   }
 
+  /** Removes what {@link reset} keeps. A program could have written it itself. */
+  removeCaches(): void {
+    for (const name of readdirSync(this.temporary)) removeOwn(join(this.temporary, name));
+  }
+
   #failure(cause: unknown): HostError {
     const problem = `${this.source} can't be copied: ${describeSystemError(cause)}`;
     return new HostError('COPY_UNUSABLE', problem, { cause });

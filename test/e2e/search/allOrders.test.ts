@@ -214,6 +214,21 @@ it('takes a cache in node_modules for a real file, also if a package writes it',
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringMatching(/--allow \S*\.cache/) });
 });
 
+it("no run sees an earlier one through a temporary file that is named like a tool's cache", async () => {
+  const { outcomes } = await explore(
+    {
+      'app.cjs': `${sleep}const fs = require('fs');
+const file = require('os').tmpdir() + '/jest-notes';
+if (fs.existsSync(file)) console.log('seen');
+fs.writeFileSync(file, '');
+for (const name of 'ab') sleep(1).then(() => console.log(name));`,
+    },
+    ...['--all', '--no-timeline', '--jobs=1'],
+  );
+  expect(JSON.stringify(outcomes)).not.toContain('seen');
+  expect(outcomes).toHaveLength(2);
+});
+
 it('needs one run for tasks that share nothing', async () => {
   const { outcomes, report } = await exploreAll(`const { readFile, writeFile } = require('fs/promises');
 const sleep = require('util').promisify(setTimeout);
