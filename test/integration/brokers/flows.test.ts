@@ -3,7 +3,9 @@
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { ownerAt } from '../../../src/analysis/attribution/owners.ts';
+import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
+import { noteUncheckedCommands } from '../../../src/analysis/rules/read-await-write/uncheckedCommands.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { transportCode } from '../../../src/model/codes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
@@ -39,8 +41,22 @@ const servers = new Map<string, Promise<{ readonly port: number; stop(): Promise
 const folder = join(root, 'test/packages/brokers/programs');
 
 const cases: Record<string, Case> = {
-  bullmq: { server: 'redis', activity: 'payments/charge', count: 101, outcomes: ['retried', 'succeeded'], errors: 1 },
-  bull: { server: 'redis', activity: 'payments/charge', count: 101, outcomes: ['retried', 'succeeded'], expiries: 1 },
+  bullmq: {
+    server: 'redis',
+    activity: 'payments/charge',
+    count: 101,
+    outcomes: ['retried', 'succeeded'],
+    errors: 1,
+    check: expectNoUnreadScript,
+  },
+  bull: {
+    server: 'redis',
+    activity: 'payments/charge',
+    count: 101,
+    outcomes: ['retried', 'succeeded'],
+    expiries: 1,
+    check: expectNoUnreadScript,
+  },
   pgBoss: { server: 'postgres', activity: 'payments', count: 100, hasId: (order) => order % 5 !== 0 },
   graphileWorker: { server: 'postgres', activity: 'charge', count: 100, outcomes: ['failed'], errors: 1 },
   nats: { server: 'nats', activity: 'shop.:id.paid', count: 200, hasId: () => false },
@@ -78,6 +94,12 @@ const cases: Record<string, Case> = {
   piscina: { activity: 'resize', count: 100 },
   mcp: { activity: 'check_stock', count: 100, outcomes: ['failed'], errors: 1 },
 };
+
+function expectNoUnreadScript(trace: Trace): void {
+  expect(trace.commands!.some(({ content }) => content?.shape.startsWith('EVALSHA'))).toBe(true);
+  noteUncheckedCommands(trace);
+  expect(describeCutSearches(trace).join()).not.toContain('EVAL');
+}
 
 function ownersOfWrites(trace: Trace, transport: number): readonly number[] {
   const { messages, events } = trace;

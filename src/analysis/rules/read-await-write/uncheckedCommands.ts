@@ -10,6 +10,7 @@ import { findRowRaces } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
 import { readingOf } from '../../databases/statements/readings.ts';
+import { isQueueScript } from '../../databases/statements/readRedis.ts';
 import { observationsOf } from '../../observations.ts';
 import { callerOf } from '../../services/transactions.ts';
 
@@ -34,7 +35,9 @@ export function noteUnrecordedDrivers(trace: Trace): void {
 
 export function noteUncheckedCommands(trace: Trace): void {
   const unread = commandsOf(trace).filter((command) => readingOf(trace, command) === 'not understood');
-  note(trace, 'These statements were not understood, and so not checked for races', unread);
+  // Redis runs a script as one step, and the keys of a queue are no data of the program.
+  const ofProgram = unread.filter(({ content }) => !isQueueScript(content!.shape));
+  note(trace, 'These statements were not understood, and so not checked for races', ofProgram);
 
   const withUnknownKey = findRowRaces(trace).flatMap((race) => (isOnlyNoted(race) ? race.write.command : []));
   note(

@@ -3,6 +3,7 @@
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import type { Id } from '../items.ts';
 import type { Library } from '../library.ts';
+import { defineQueueScript } from '../queueScripts.ts';
 import type { Sent } from '../sent.ts';
 
 interface Job {
@@ -57,6 +58,12 @@ export const bull: Library = {
           key: [job],
           willRetry: () => willRetry(job),
         }),
+    },
+    {
+      file: /\/lib\/(?:queue|commands\/index)\.js$/,
+      call: /client\.defineCommand/,
+      isOptional: true,
+      start: (_handoffs, _, [, script]: [string, { lua: unknown }]) => defineQueueScript(bull.name, script.lua),
     },
     {
       // A handler that has failed has ended by now.

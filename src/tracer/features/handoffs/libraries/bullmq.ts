@@ -5,6 +5,7 @@ import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Id } from '../items.ts';
 import type { Library } from '../library.ts';
+import { defineQueueScript } from '../queueScripts.ts';
 import { redisDatabaseOf } from '../redisServers.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
@@ -87,6 +88,12 @@ export const bullmq: Library = {
         const end = (delay: unknown): void => handoffs.find(worker, id)?.end(delay === -1 ? 'failed' : 'retried', failure?.error);
         return failure && { fulfilled: end, rejected: () => end(-1) };
       },
+    },
+    {
+      file: /\/classes\/redis-connection\.js$/,
+      call: /this\._client\.defineCommand/,
+      isOptional: true,
+      start: (_handoffs, _, [, script]: [string, { lua: unknown }]) => defineQueueScript(bullmq.name, script.lua),
     },
     {
       file: /\/classes\/lock-manager\.js$/,

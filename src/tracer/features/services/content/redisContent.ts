@@ -2,9 +2,11 @@
 //
 //     set nx px px 100 nx      SET $1 $2 PX $3 NX      a word is an option only where the command takes one
 //     EVAL script 1 key arg    EVAL $1                 only the keys of a script
+//     EVALSHA hash 1 key       EVALSHA BullMQ $1       and the library, if the script is one of its queue's
 //     AUTH ann secret          AUTH                    only the verb of a command that uses no data
 
 import { nullHash, unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
+import { hasQueueScripts, libraryOfScript } from '../../handoffs/queueScripts.ts';
 import { type Statement, unnamed } from '../decoder.ts';
 import { type ContentTools, createDraft, type Draft, markUnreadable, maxInputs } from './draft.ts';
 
@@ -40,6 +42,7 @@ const operandsOfOption: Readonly<Record<string, number>> = {
 const scripts: ReadonlySet<string> = new Set('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO'.split(' '));
 /** These use data, although their role does not say so. */
 const otherDataVerbs: ReadonlySet<string> = new Set('SELECT WATCH LPOP RPOP SPOP LMOVE RPOPLPUSH ZPOPMIN ZPOPMAX'.split(' '));
+const scriptArgument = 1;
 const firstKeyOfScript = 3;
 /** A longer list is unknown. */
 const maxReplyItems = 128;
@@ -82,11 +85,17 @@ export class RedisContent {
   }
 
   wantsArgument(index: number): boolean {
-    return index <= this.#lastArgument && !(this.#isScript && index === 1);
+    if (index > this.#lastArgument) return false;
+    return !this.#isScript || index !== scriptArgument || hasQueueScripts();
   }
 
   addArgument(index: number, text: string, length: number): void {
     if (!this.wantsArgument(index)) return;
+    if (this.#isScript && index === scriptArgument) {
+      const library = libraryOfScript(text, length);
+      if (library !== undefined) this.#shape += ` ${library}`;
+      return;
+    }
     if (this.#isScript && index < firstKeyOfScript) {
       if (index + +text < maxInputs) this.#lastArgument = index + +text;
       return;
