@@ -1,10 +1,10 @@
 // The time range and the thread of a row that a finding refers to.
 
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
-import { runLengthOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { ownRunLengthOf } from '../stopDelay.ts';
 import type { Evidence, Finding } from './finding.ts';
 
 /** Start and end. The end is NaN if the row had not ended. */
@@ -28,5 +28,5 @@ export function threadOfEvidence(trace: Trace, { kind, index }: Evidence): Threa
 
 /** For a headline: how long the run of a finding took. */
 export function runLengthOfFinding(trace: Trace, { evidence }: Finding): { readonly ns: Nanoseconds } {
-  return { ns: runLengthOf(trace, threadOfEvidence(trace, evidence[0])) };
+  return { ns: ownRunLengthOf(trace, threadOfEvidence(trace, evidence[0])) };
 }

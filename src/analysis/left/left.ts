@@ -47,6 +47,11 @@ export interface Left {
   readonly isAbandoned?: true;
 }
 
+/** Whether an entry is news in any program. The handler of a stop can hide a hang, by ending its wait. */
+export function isTelling({ kind, isUnusual, isCleanedUp }: Pick<Left, 'kind' | 'isUnusual' | 'isCleanedUp'>): boolean {
+  return isUnusual || (kind === 'wait' && isCleanedUp === true);
+}
+
 export interface Moment {
   readonly trace: Trace;
   /** Infinite for the end of the trace, at which each thread is seen as it has ended. */

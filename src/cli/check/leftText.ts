@@ -1,5 +1,6 @@
 // Formats what is left for a terminal: all of it for `check`, and its most telling lines after `run`.
 
+import { isTelling } from '../../analysis/left/left.ts';
 import { isFailure } from '../../analysis/rules/allRules.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
@@ -45,8 +46,6 @@ export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: st
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
   // A server is meant to run until it is stopped, with its sockets, pools and timers.
   const hasNotEnded = wasStopped && !report.left.some(({ isServer }) => isServer);
-  // The handler of a stop can hide a hang, by ending its wait.
-  const isTelling = ({ kind, isUnusual, isCleanedUp }: ReportedLeft): boolean => isUnusual || (kind === 'wait' && isCleanedUp === true);
   const entries = withoutRepeats(report).filter((entry) => (hasNotEnded || isTelling(entry)) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
   // An error cuts off the work in progress, and must stay on the screen.

@@ -101,7 +101,8 @@ export function assembleMetadata(
   const lanes = assembleLanes(place, processes, untraced, lists);
   const lastNs = latestTime(inputs.map(({ replay }) => replay));
   // The time of a heap snapshot after the last record is the tracer's, and can be many times that of a short program.
-  const endsEarlier = known[0]?.replay.hasHeapSnapshot === true && known.every(({ replay }) => replay.ended !== null);
+  const endsInSnapshot = known[0]?.replay.hasHeapSnapshot === true && known.every(({ replay }) => replay.ended !== null);
+  const endsEarlier = endsInSnapshot || known[0]?.replay.node.hasStopSignal === true;
   const exitNs = endsEarlier ? 0 : manifest.ended?.atNs;
   const durationNs = Math.max(lastNs, (live ? (manifest.excerpt?.toNs ?? manifest.savedNs) : exitNs) ?? 0);
   const seenToEnd = new Set(joins.joins.map(({ exited }) => exited));

@@ -4,8 +4,8 @@ import { declaredReasonOfLeft } from '../../analysis/declared.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
 import { findAllAtEnd, findLeft, findLeftAt, pidsWithLongWaits } from '../../analysis/left/findLeft.ts';
-import type { Left } from '../../analysis/left/left.ts';
-import { translatableText } from '../../model/texts/translatableText.ts';
+import { isTelling, type Left } from '../../analysis/left/left.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { LeftList } from '../../protocol/leftList.ts';
@@ -16,7 +16,7 @@ const maxEntries = 30;
 export function leftListOf(trace: Trace, atNs: Nanoseconds | null, findings: readonly Finding[] = []): LeftList {
   const listed = atNs === null ? findLeft(trace) : findLeftAt(trace, atNs);
   const all = (atNs === null && listed.length === 0 ? findAllAtEnd(trace) : listed).filter((entry) => !isReported(entry, findings));
-  const reason = listed.length === 0 ? translatableText('The run ended normally.') : declaredReasonOfLeft(trace);
+  const reason = reasonToFold(trace, listed);
   return {
     ...(atNs === null && all.length > 0 && reason !== null && { foldedBecause: reason }),
     entries: all.slice(0, maxEntries),
@@ -24,6 +24,14 @@ export function leftListOf(trace: Trace, atNs: Nanoseconds | null, findings: rea
     notes: atNs === null ? describeMissingSnapshots(trace) : [],
     pids: atNs === null && trace.header.isRunning && trace.header.trigger === undefined ? pidsWithLongWaits(trace) : [],
   };
+}
+
+/** Why the entries are no news; null if they may be. */
+function reasonToFold(trace: Trace, listed: readonly Left[]): TranslatableText | null {
+  if (listed.length === 0) return translatableText('The run ended normally.');
+  const isHealthyServer = listed.some(({ isServer }) => isServer) && !listed.some(isTelling);
+  if (isHealthyServer) return translatableText('A server keeps its sockets and timers open while it runs.');
+  return declaredReasonOfLeft(trace);
 }
 
 /** An entry that names what holds the wait says more than its finding. */

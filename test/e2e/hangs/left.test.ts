@@ -170,7 +170,8 @@ it('"check PID" and a stop take a snapshot each, and the signal still ends the p
   expect(observationsOf(stopped, 'stopSignalled')).toHaveLength(1);
   // A record from within the snapshot would make each wait look longer.
   expect(observationsOf(stopped, 'memoryStep')).toEqual([]);
-  expect(stopDelayOf(stopped)).toBe(observationsOf(stopped, 'heapSnapshot')[1].ns);
+  // The time of the snapshot is no part of the run.
+  expect([stopped.header.durationNs, stopDelayOf(stopped)]).toEqual([stopped.threads[0].endNs, 0]);
   expect(stopped.threads[0].endNs).toBe(observationsOf(stopped, 'heapSnapshot')[1].timeNs);
   expect([...criticalPath(stopped)].at(-1)?.endNs).toBe(stopped.threads[0].endNs);
   expect(createCheckReport(loadTrace(trace).trace, null).findings.map(({ rule }) => rule)).not.toContain('event-loop-blocked');
