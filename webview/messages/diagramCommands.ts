@@ -91,6 +91,9 @@ export function createDiagramTools(
     player.button,
     iconButton('expand', t('Next event'), step('next'), outlined),
   ];
+  store.subscribe(({ diagram }) => {
+    for (const each of steps) each.toggleAttribute('disabled', diagram?.nodes.length === 0);
+  });
   const group = (...buttons: readonly HTMLElement[]): HTMLElement => element('div', { class: 'segments', role: 'group' }, ...buttons);
   const bar = element(
     'div',
