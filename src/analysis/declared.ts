@@ -10,6 +10,11 @@ export function openingOf({ threads, header }: Trace): Opening | undefined {
   return header.merged === undefined && clusterOf(header.command) === null ? threads[0]?.node?.opening : undefined;
 }
 
+/** The names of the messages that any thread has asked to hide at first. */
+export function hiddenNamesOf({ threads }: Trace): ReadonlySet<string> {
+  return new Set(threads.flatMap(({ node }) => node?.hiddenNames ?? []));
+}
+
 /** A warning or an error keeps its severity, so that a declaration can't hide one from `check`. */
 export function withDeclaredReasons<Found extends { readonly rule: string }>(
   { threads }: Trace,

@@ -1,4 +1,4 @@
-// Probes the synchronous functions that are passed as listeners of messages, data and connections, so that their calls have a name.
+// Probes the synchronous functions that are passed as listeners of messages, data, lines and connections, so that their calls have a name.
 
 import { planProbe } from './locks/lockProbes.ts';
 import { calleeName, lastSegment } from './names.ts';
@@ -6,7 +6,7 @@ import { type CallNode, is, type Node } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 const listens = /^(?:on|addListener|addEventListener)$/;
-const events = /^(?:message|data|connection)$/;
+const events = /^(?:message|data|line|connection)$/;
 
 /** For `port.on('message', listener)` and `createServer(listener)`. */
 export function planListenerProbe({ callee, arguments: args }: CallNode, walk: Walk): void {

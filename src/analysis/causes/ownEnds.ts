@@ -23,6 +23,7 @@ import { internalTransports } from '../nodes/nameMessages.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Entry, entriesFrom, isAtOrBefore, isOwnSource, lastEntryBy } from './entries.ts';
 import { decidingHop } from './hops.ts';
+import { callerOfSharedSend } from './sharedSenders.ts';
 
 const maxHops = 64;
 const maxEntries = 64;
@@ -66,7 +67,7 @@ const declaredReceivesOf = oncePerTrace((trace) => {
 
 /** The source of an event, or the own code that stands for it. */
 export function ownSourceOf(trace: Trace, event: EventIndex): SourceIndex {
-  const recorded = trace.events.source[event] ?? 0;
+  const recorded = callerOfSharedSend(trace, event) || (trace.events.source[event] ?? 0);
   if (event < 0 || skippedSitesOf(trace).length === 0 || isOwnSource(trace, recorded)) return recorded;
   return findOwnEnd(trace, event) || recorded;
 }

@@ -12,7 +12,7 @@ import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { unmatchedReasons } from '../../model/vocabulary.ts';
 import { findCrossThreadEdges } from '../clocks/crossThreadEdges.ts';
-import { openingOf } from '../declared.ts';
+import { hiddenNamesOf, openingOf } from '../declared.ts';
 import { endingCallsOf } from '../endedByParents.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { inOrderOfCreation, livesOf, nodeName } from '../threadNames.ts';
@@ -69,7 +69,12 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
   }
   const opening = openingOf(trace);
   const innerNodes = instances.flatMap((own) => [...own.values()]);
-  const graph = { ...draft.finish(), innerNodes, ...(opening?.view === 'messages' && { openingMark: opening.at }) };
+  const graph = {
+    ...draft.finish(),
+    innerNodes,
+    hiddenNames: hiddenNamesOf(trace),
+    ...(opening?.view === 'messages' && { openingMark: opening.at }),
+  };
   const whole = faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
   return { ...whole, acknowledgements: findAcknowledgements(trace, whole), hasUnseenSockets: hasUnseenSockets(trace) };
 }

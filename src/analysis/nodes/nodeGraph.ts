@@ -128,6 +128,8 @@ export interface NodeGraph {
   readonly texts: readonly (string | TranslatableText)[];
   /** See `Opening.at`. */
   readonly openingMark?: string;
+  /** See `ThreadNode.hiddenNames`. */
+  readonly hiddenNames?: ReadonlySet<string>;
   readonly states: readonly NodeState[];
   /** Each is a list of groups of nodes. Empty when all can reach each other again. */
   readonly partitions: readonly (readonly (readonly number[])[])[];

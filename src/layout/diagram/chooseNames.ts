@@ -25,13 +25,16 @@ const asideTexts: Readonly<Record<Aside, string>> = {
  * Returns how each name is drawn. Messages that are not part of the protocol start hidden, unless there are no others. Loader messages and
  * acknowledgements always start hidden. `toggled` has the keys of the names that the user switched from that default. O(messages).
  */
-export function chooseNames({ messages, names, acknowledgements = [] }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {
+export function chooseNames(
+  { messages, names, acknowledgements = [], hiddenNames }: NodeGraph,
+  toggled: readonly string[],
+): readonly DiagramName[] {
   const [counts, lost] = [names.map(() => 0), names.map(() => 0)];
   for (let message = 0; message < messages.count; message++) {
     counts[messages.name[message]]++;
     if (messages.fate[message] === fateCode.lost) lost[messages.name[message]]++;
   }
-  const isProtocol = (at: number): boolean => names[at].aside === undefined && !names[at].isForBroker;
+  const isProtocol = (at: number): boolean => names[at].aside === undefined && !names[at].isForBroker && !hiddenNames?.has(names[at].text);
   const isNamed = (at: number): boolean => at > 0 && isProtocol(at);
   const hasProtocol = counts.some((count, at) => count > 0 && isProtocol(at));
   const isHiddenAtFirst = (at: number): boolean =>

@@ -667,6 +667,8 @@ const rows = {
    * works for a request or a job, the item is only its data, and replay leaves the activity out.
    */
   callTakes: { activity: 'number' },
+  /** The site has called the function that has made the send or write of the last `sendSite`. */
+  sendCaller: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

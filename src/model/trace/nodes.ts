@@ -35,6 +35,7 @@ export const annotationSteps = [
   'malformed',
   'opening',
   'intended',
+  'hide',
 ] as const;
 export type AnnotationStep = (typeof annotationSteps)[number];
 
@@ -47,7 +48,7 @@ export type SpelledStep = (typeof spelledSteps)[number];
 
 /** What a program has published on the channel `trace-concurrency`. */
 export interface Annotation {
-  readonly step: Exclude<AnnotationStep, 'name' | 'malformed' | 'opening' | 'intended'>;
+  readonly step: Exclude<AnnotationStep, 'name' | 'malformed' | 'opening' | 'intended' | 'hide'>;
   readonly event: EventIndex;
   /** Empty for the node that the thread itself is. */
   readonly node: string;
@@ -114,6 +115,8 @@ export interface ThreadNode {
   readonly opening?: Opening;
   /** The rules whose findings the program causes on purpose, each with its reason. */
   readonly intended?: readonly (readonly [rule: string, reason: string])[];
+  /** The names of the messages that the program wants the Messages view to hide at first. */
+  readonly hiddenNames?: readonly string[];
   /** The names of the test files that a runner has run in the thread, in their order. */
   readonly testFiles?: readonly string[];
   /** From an annotation; empty if there is none. */

@@ -44,7 +44,7 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
   }
   const ports = choosePorts(threads);
   return threads.map(({ replay }, thread) => {
-    const [name, { title, addresses, simulated, opening, intended, testFiles }] = [names[thread], replay.node];
+    const [name, { title, addresses, simulated, opening, intended, hiddenNames, testFiles }] = [names[thread], replay.node];
     // Replay goes on after a snapshot.
     const annotations = replay.node.annotations.slice();
     const { instances, deliveries, held } = replay.node.inner;
@@ -54,6 +54,7 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
     const isEmpty =
       !hasMalformed &&
       opening === undefined &&
+      hiddenNames.size === 0 &&
       name + title + simulated === '' &&
       addresses.size + instances.size + annotations.length + replay.node.traits.size + intended.size + testFiles.size === 0 &&
       predecessors[thread] < 0;
@@ -73,6 +74,7 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
           hasMalformed,
           ...(opening && { opening }),
           ...(intended.size > 0 && { intended: [...intended] }),
+          ...(hiddenNames.size > 0 && { hiddenNames: [...hiddenNames] }),
           ...(testFiles.size > 0 && { testFiles: [...testFiles] }),
         };
   });

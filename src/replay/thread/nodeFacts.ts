@@ -16,6 +16,7 @@ import type { ThreadTasks } from './threadTasks.ts';
 const maxAddresses = 100;
 const maxTraits = 100;
 const maxIntended = 100;
+const maxHiddenNames = 100;
 const maxTestFiles = 10_000;
 const places = Object.fromEntries(observationTypes.annotation.fields.names.map((name, at) => [name, at])) as Record<
   keyof FieldsOf<'annotation'>,
@@ -39,6 +40,7 @@ export class NodeFacts {
   opening: Opening | undefined;
   /** By rule: the reason. */
   readonly intended: Map<string, string> = new Map();
+  readonly hiddenNames: Set<string> = new Set();
   readonly testFiles: Set<string> = new Set();
   /** The number of annotations and addresses that were read, kept or not. */
   size = 0;
@@ -154,7 +156,8 @@ export class NodeFacts {
     }
     if (step === 'opening') this.opening = { title: text, view: to === 'timeline' || to === 'messages' ? to : '', at: id };
     if (step === 'intended' && this.intended.size < maxIntended) this.intended.set(id, text);
-    if (step === 'name' || step === 'malformed' || step === 'opening' || step === 'intended') return;
+    if (step === 'hide' && this.hiddenNames.size < maxHiddenNames) this.hiddenNames.add(id);
+    if (step === 'name' || step === 'malformed' || step === 'opening' || step === 'intended' || step === 'hide') return;
     const node = isThread ? '' : name;
     for (const each of step === 'partition' ? [node, ...partitionGroups(text).flat()] : [node, to])
       if (each !== '') this.mentioned.add(each);

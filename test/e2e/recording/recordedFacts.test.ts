@@ -106,7 +106,7 @@ const inOtherTests = {
     'cellFreed',
     'cellAwaited',
   ],
-  'e2e/messages/sendLines.test.ts': ['sendSite'],
+  'e2e/messages/sendLines.test.ts': ['sendSite', 'sendCaller'],
   'e2e/debugger/skipFiles.test.ts': ['handlerCalled'],
   'e2e/lanes/callWords.test.ts': ['called', 'operationStarted', 'lastImportTyped', 'timerDelay'],
   'e2e/lanes/stepQueues.test.ts': ['userCodeInReaction', 'linePart'],

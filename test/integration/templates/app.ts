@@ -5,7 +5,10 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished } from 'vitest';
+import { pointCode } from '../../../src/analysis/nodes/nodeGraph.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { arrangeTrace, textOfPoint } from '../../../src/layout/diagram/arrange.ts';
+import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
 import { listArrowEnds } from '../../support/arrowEnds.ts';
 
 interface Picture {
@@ -14,14 +17,17 @@ interface Picture {
   readonly lines: readonly (readonly [RegExp, number])[];
   /** Some of `listArrowEnds`. */
   readonly ends: readonly RegExp[];
+  /** The mark at which the Messages view opens, and the first commit after it. */
+  readonly firstMarks?: RegExp;
 }
 
 export const appPictures: Readonly<Record<string, Picture>> = {
   raft: {
-    ends: [/client sent POST .* @ main.ts: /, /client received 200 .* @ main.ts: /, / @ machine.ts: apply\(/],
+    ends: [/client sent POST .* @ main.ts: /, /client received 200 .* @ main.ts: /, / @ machine.ts: apply\(/, /sent heartbeat/],
+    firstMarks: /^entry \d+ appended,entry \d+ committed$/,
     lines: [
       [/ as (client|server [abc])$/, 4],
-      [/peers\.ts|requestVoteReply/, 0],
+      [/peers\.ts|requestVoteReply|stateHash/, 0],
     ],
   },
   rpc: {
@@ -58,7 +64,7 @@ export const appPictures: Readonly<Record<string, Picture>> = {
   },
 };
 
-export async function checkAppPicture({ edit, lines, ends }: Picture, project: string, commandLine: string): Promise<void> {
+export async function checkAppPicture({ edit, lines, ends, firstMarks }: Picture, project: string, commandLine: string): Promise<void> {
   const run = (...args: readonly string[]) => promisify(execFile)(process.execPath, [commandLine, ...args], { cwd: project });
   const copy = join(project, 'edited');
   cpSync(join(project, 'app'), copy, { recursive: true });
@@ -71,7 +77,15 @@ export async function checkAppPicture({ edit, lines, ends }: Picture, project: s
   const { stdout } = await run('export', 'app.ctrace', '--format', 'mermaid', '-o', '-');
   const found = lines.map(([pattern]) => [pattern, stdout.split('\n').filter((line) => pattern.test(line)).length]);
   expect(found, stdout).toEqual(lines);
-  const opened = listArrowEnds(loadTrace(join(project, 'app.ctrace')).trace).join('\n');
+  const { trace } = loadTrace(join(project, 'app.ctrace'));
+  const opened = listArrowEnds(trace).join('\n');
   for (const end of ends) expect(opened).toMatch(end);
   expect(opened).not.toContain('@ annotations.ts');
+  if (firstMarks === undefined) return;
+
+  const { graph, x, diagram } = arrangeTrace(trace, defaultDiagramOptions);
+  const marks = [...graph.points.kind.keys()].filter((point) => graph.points.kind[point] === pointCode.mark && x[point] >= diagram.startX);
+  const texts = marks.map((point) => textOfPoint(graph, point));
+  // On a busy machine, an election can come between the two.
+  expect([texts[0], texts.find((text) => text.endsWith('committed'))].join()).toMatch(firstMarks);
 }

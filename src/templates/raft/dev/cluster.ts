@@ -31,6 +31,9 @@ const isUp = (server: ChildProcess): boolean => server.exitCode === null && serv
  */
 export async function startCluster(program: URL | string, ids: readonly string[] = ['a', 'b', 'c']): Promise<DevCluster> {
   trace.publish({ node: 'client' });
+  // Trace Concurrency opens the run at the first command, and leaves out the reports that compare the states.
+  trace.publish({ title: 'Raft', view: 'messages', at: 'appended' });
+  trace.publish({ hide: 'stateHash' });
   const free = await findFreeAddresses(2 * ids.length);
   const addresses = free.slice(ids.length);
   const members = ids.map((id, index) => `${id}=${free[index]}`).join();

@@ -32,6 +32,7 @@ export function nameOf(message: PeerMessage): string {
   if (message.kind === 'requestVote' && message.isPreVote) return 'requestPreVote';
   if (message.kind === 'requestVoteReply' && message.isPreVote) return message.voteGranted ? 'preVoteYesReply' : 'preVoteNoReply';
   if (message.kind === 'requestVoteReply') return message.voteGranted ? 'voteYesReply' : 'voteNoReply';
+  if (message.kind === 'appendEntries' && message.entries.length === 0) return 'heartbeat';
   return message.kind === 'appendEntriesReply' && !message.success ? 'mismatchReply' : message.kind;
 }
 

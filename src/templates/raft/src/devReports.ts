@@ -50,9 +50,13 @@ function sortKeys(_key: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
+/** Whether the entry is a command for the machine. Other entries open a session, start a term or change the members. */
+export function isCommand(entry: Entry): entry is Entry & { readonly kind: 'command' } {
+  return entry.kind === 'command' && !('openSession' in JSON.parse(entry.command));
+}
+
 function describeEntry(entry: Entry): string {
-  const command = entry.kind === 'command' ? JSON.parse(entry.command) : null;
-  if (command === null || 'openSession' in command) return 'which does not call apply';
-  const json = JSON.stringify(command.input) ?? 'undefined';
+  if (!isCommand(entry)) return 'which does not call apply';
+  const json = JSON.stringify(JSON.parse(entry.command).input) ?? 'undefined';
   return `the command ${json.slice(0, maxCommandLength)}${json.length > maxCommandLength ? '…' : ''}`;
 }

@@ -3,11 +3,12 @@
 import { parseArgs } from 'node:util';
 import { nodeOf, trace } from './annotations.ts';
 import type { Entry } from './core/messages.ts';
-import { describeState, sendReport } from './devReports.ts';
+import type { RaftState } from './core/state.ts';
+import { describeState, isCommand, sendReport } from './devReports.ts';
 import { MissingDataError } from './identities.ts';
 import { serveHttp } from './network/http.ts';
 import { connectPeers } from './network/peers.ts';
-import type { Observe } from './observation.ts';
+import type { Observation, Observe } from './observation.ts';
 import { type Server, startServer } from './server.ts';
 import { checkMachine, type StateMachine, type Synchronous } from './stateMachine.ts';
 
@@ -27,11 +28,19 @@ const isDev = process.env['RAFT_DEV_CLUSTER'] === '1';
 const comparesStates = isDev && process.env['RAFT_COMPARE_STATES'] !== '0';
 
 /** Shows on the timeline who leads. */
-const observe: Observe = (_, { kind, term }) => {
+function markLeader({ kind, term }: Observation): void {
   if (kind !== 'leader') return;
   performance.mark(`leader of term ${term}`);
   if (isDev) sendReport({ kind: 'elected', term });
-};
+}
+
+/** Shows in the Messages view when the leader appends a command to its log, and when a majority has saved it. */
+function markCommand({ role, log }: RaftState, observation: Observation): void {
+  if (role.kind !== 'leader' || (observation.kind !== 'appended' && observation.kind !== 'applied')) return;
+  const { kind, index } = observation;
+  if (!log.entries(index, index).some(isCommand)) return;
+  trace.publish({ mark: kind === 'appended' ? `entry ${index} appended` : `entry ${index} committed` });
+}
 
 /** Without a machine, the server is the key-value store with the interface of etcd. */
 export async function runServer<Machine extends StateMachine>(machine?: Synchronous<Machine>): Promise<void> {
@@ -50,6 +59,10 @@ export async function runServer<Machine extends StateMachine>(machine?: Synchron
   if (problem !== undefined) return refuseMachine(problem);
   const applied = comparesStates && machine ? (entry: Entry) => sendReport(describeState(machine, entry)) : undefined;
   let server: Server | undefined;
+  const observe: Observe = (_, observation) => {
+    markLeader(observation);
+    if (isDev && server !== undefined && trace.hasSubscribers) markCommand(server.node, observation);
+  };
   const peers = await connectPeers(id, address, (message) => server?.receive(message));
   server = await startServer({ id, folder, members, isFirstStart, send: peers.send, observe, applied, machine }).catch(refuseStart);
   const stopHttp = await serveHttp(server, http);

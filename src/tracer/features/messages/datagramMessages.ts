@@ -8,7 +8,7 @@ import { defineEndpoint, noPorts } from './endpoints.ts';
 import { DatagramNames } from './names/datagramNames.ts';
 import { namesOf } from './names/naming.ts';
 import { WaitingDatagrams } from './names/waitingDatagrams.ts';
-import { sendSitesOf } from './sendSites.ts';
+import { commonSiteOf, sendSitesOf } from './sendSites.ts';
 import { formatAddress } from './socketIdentity.ts';
 
 interface DatagramHandle {
@@ -33,7 +33,7 @@ export const datagramMessages: Feature = {
       datagramBound: (handle) => socketOf(handle).recordBind(),
       datagramSending(args) {
         names?.remember(args);
-        if (tracer.recorder.hasFullDetail) waitingSites.add(args, sites.current('datagram'));
+        if (tracer.recorder.hasFullDetail) waitingSites.add(args, sites.current('datagram'), commonSiteOf);
       },
       datagramSent(handle, timeNs, buffers, peer) {
         let bytes = 0;

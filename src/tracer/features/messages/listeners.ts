@@ -5,7 +5,7 @@ import { guarded } from '../../base/guard.ts';
 import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
-import { ownerOf, symbolOf } from '../../base/properties.ts';
+import { dataProperty, isObject, ownerOf, symbolOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
@@ -43,6 +43,8 @@ export class Listeners {
   readonly #recorder: Recorder;
   /** By port: the `Worker` that emits its messages. */
   readonly #workers = new WeakMap<object, Emitter>();
+  /** By stream: the interface of `node:readline` that reads it. */
+  readonly #lineReaders = new WeakMap<object, Emitter>();
   #hasSites = false;
   #eventsSymbol: symbol | undefined;
 
@@ -69,6 +71,11 @@ export class Listeners {
     this.#workers.set(port, worker);
   }
 
+  followLineReader(reader: object): void {
+    const input = dataProperty(reader, 'input');
+    if (isObject(input)) this.#lineReaders.set(input, reader);
+  }
+
   beforeMessage(port: object): void {
     if (!this.#isActive) return;
     const worker = this.#workers.get(port);
@@ -78,8 +85,10 @@ export class Listeners {
   /** Unless the stream flows and has no backlog, it calls its listener later. */
   beforeData(handle: object): void {
     if (!this.#isActive) return;
-    const { _events: events, _readableState: state } = (ownerOf(handle) ?? {}) as Emitter;
-    if (SiteStamp.of(events?.data) !== 0 && state?.flowing === true && state.length === 0 && !state.sync) this.#record(events?.data);
+    const stream = (ownerOf(handle) ?? {}) as Emitter;
+    const { _events: events, _readableState: state } = stream;
+    const listener = SiteStamp.of(events?.data) === 0 ? this.#lineReaders.get(stream)?._events?.line : events?.data;
+    if (SiteStamp.of(listener) !== 0 && state?.flowing === true && state.length === 0 && !state.sync) this.#record(listener);
   }
 
   /** Node.js emits each message of an IPC channel in a tick of its own. */

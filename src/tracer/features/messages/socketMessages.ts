@@ -44,6 +44,7 @@ function recordSockets(tracer: Tracer): Listening {
   };
   return {
     handleWriting,
+    listening: (_resource, emitter, event) => event === 'line' && listenersOf(tracer).followLineReader(emitter),
     socketWriting: (socket) => (socket as { readonly connecting?: boolean }).connecting && sites.keepUntilConnected(socket),
     callCreated: ({ request }) => sites.keep(request, sites.current('request')),
     callSent: ({ client, request, socket }) => client === 'undici' && socket && sites.keep(socket, sites.take(request)),

@@ -22,7 +22,7 @@ const { types } = util;
 const maxTextLength = 100;
 const maxDepth = 8;
 export const maxStateFields = 16;
-const steps = ['state', 'send', 'receive', 'dropped', 'down', 'partition', 'mark', 'title', 'intended'];
+const steps = ['state', 'send', 'receive', 'dropped', 'down', 'partition', 'mark', 'title', 'intended', 'hide'];
 const { keys, create } = Object;
 const { stringify } = JSON;
 
@@ -66,6 +66,7 @@ export function readAnnotation(value: unknown): Published {
     const intended = make('intended', nameOf(field('reason')), textOf(field('intended')));
     return intended.id !== '' && intended.text !== '' ? intended : malformed('"intended" must name a rule, and needs a short "reason"');
   }
+  if (field('hide') !== undefined) return orMalformed(make('hide', '', nameOf(field('hide'))), '"hide" must be the name of a message');
   return node !== '' && keys(value).length === 1
     ? make('name')
     : malformed('expected node, state, send, receive, dropped, down, partition or mark');

@@ -35,12 +35,14 @@ export function hasRange(args: readonly unknown[]): boolean {
 export class WaitingDatagrams<Fact> {
   readonly #waiting = new Map<string, { readonly count: number; readonly fact: Fact | undefined }>();
 
-  add(args: readonly unknown[], fact: Fact): void {
+  /** `commonOf`: what is still known about two facts that differ. */
+  add(args: readonly unknown[], fact: Fact, commonOf?: (earlier: Fact, later: Fact) => Fact): void {
     const port = args[hasRange(args) ? 3 : 1];
     const key = `${sizeOfDatagram(args)} ${typeof port === 'string' || typeof port === 'number' ? +port : undefined}`;
     const others = this.#waiting.get(key) ?? { count: 0, fact };
     makeRoom(this.#waiting, maxWaiting, 'details');
-    this.#waiting.set(key, { count: others.count + 1, fact: others.fact === fact ? fact : undefined });
+    const isDecided = others.fact === fact || others.fact === undefined;
+    this.#waiting.set(key, { count: others.count + 1, fact: isDecided ? others.fact : commonOf?.(others.fact, fact) });
   }
 
   /** `port`: undefined if the socket is connected. */
