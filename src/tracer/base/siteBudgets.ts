@@ -14,8 +14,11 @@ export class SiteBudgets {
   readonly #maxPerSecond: number;
   readonly #periodEndNs = new Float64Array(slots);
   readonly #remaining = new Float64Array(slots);
+  readonly #reserves = new Float64Array(slots);
 
-  constructor(clock: Clock, maxPerSecond: number, limit: TracerLimit = 'repeats') {
+  /** `reserve`: how often each site may exceed its rate in all, as when a program reads a list at its start. */
+  constructor(clock: Clock, maxPerSecond: number, limit: TracerLimit = 'repeats', reserve = 0) {
+    this.#reserves.fill(reserve);
     this.#limit = limit;
     this.#clock = clock;
     this.#maxPerSecond = maxPerSecond;
@@ -27,6 +30,6 @@ export class SiteBudgets {
       this.#periodEndNs[slot] = this.#clock.time + periodNs;
       this.#remaining[slot] = this.#maxPerSecond;
     }
-    return this.#remaining[slot]!-- > 0 || (refuse(this.#limit) ?? false);
+    return this.#remaining[slot]!-- > 0 || this.#reserves[slot]!-- > 0 || (refuse(this.#limit) ?? false);
   }
 }

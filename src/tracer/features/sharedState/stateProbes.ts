@@ -17,10 +17,11 @@ export interface StateProbes {
 }
 
 const maxReportsPerSecond = 500;
+const reservedReports = 5000;
 const queueStep = contextSteps.indexOf('queue');
 
 export function createStateProbes(recorder: Recorder): StateProbes {
-  const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond, 'accesses');
+  const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond, 'accesses', reservedReports);
   const reportingTo =
     <Report>(receiver: { report(site: number, report: Report): void }) =>
     (site: number, report: Report): Report => {
