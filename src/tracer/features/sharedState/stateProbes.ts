@@ -17,7 +17,7 @@ export interface StateProbes {
 }
 
 const maxReportsPerSecond = 500;
-const reservedReports = 5000;
+const reservedReports = 20_000;
 const queueStep = contextSteps.indexOf('queue');
 
 export function createStateProbes(recorder: Recorder): StateProbes {
