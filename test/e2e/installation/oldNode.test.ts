@@ -42,6 +42,13 @@ describe('under a Node.js that is too old', () => {
     expect(ending).toEqual({ stdout: 'node\n', stderr: '', code: null, signal: 'SIGTERM' });
   });
 
+  it('a search runs with the supported Node.js @variant', async () => {
+    const machine = withWarmCache(makeMachine());
+    machine.addSupportedNode('node_modules/.bin/node');
+    machine.write('app.mjs', 'console.log("ran")');
+    expect(await runOld(machine, ['explore', '--all', 'app.mjs'])).toMatchObject({ stdout: expect.stringContaining('“ran”'), code: 0 });
+  });
+
   it('the MCP server writes only its answers to stdout @variant', async () => {
     const machine = withWarmCache(makeMachine());
     machine.addSupportedNode('node_modules/.bin/node');
