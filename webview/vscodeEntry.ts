@@ -16,7 +16,7 @@ import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
 import { createSinceLastRun } from './panels/run/sinceLastRun.ts';
 import { debugSelection } from './panels/selection/debugRecording.ts';
-import { errorState, progressState } from './panels/states.ts';
+import { errorState, progressState, startingState } from './panels/states.ts';
 import type { ViewContext } from './panels/viewContext.ts';
 import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
@@ -188,6 +188,7 @@ async function showPicture({ source, rowControl }: ViewContext, id: string): Pro
 
 function showError({ title, message, advice, retryLabel }: Omit<EditorMessage & { kind: 'error' }, 'kind'>): void {
   channels.clear();
+  view = null;
   const retry = button({ class: 'retry' }, () => post({ kind: 'reopen' }), retryLabel);
   replaceChildren(root, errorState(title, message, advice, retry));
 }
@@ -210,6 +211,9 @@ function showProgress(): void {
 
 function handleMessage(message: EditorMessage): void {
   switch (message.kind) {
+    case 'starting':
+      replaceChildren(root, startingState());
+      return;
     case 'opened':
       showTrace(message);
       return;

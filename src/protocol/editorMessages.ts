@@ -101,6 +101,8 @@ export type EditorMessage =
       /** The last `handOver` of this trace, or else of any other. */
       readonly handedOver: { readonly view: string; readonly isSameTrace: boolean } | null;
     }
+  /** The program of the trace has not started yet. `opened` or `error` follows. */
+  | { readonly kind: 'starting' }
   /** The trace can't be shown: the error and what to do about it. `retryLabel`: the label of the retry button. */
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */

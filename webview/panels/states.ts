@@ -35,6 +35,18 @@ export function emptyState(overview: Overview): HTMLElement {
   );
 }
 
+/** For a run whose program has not started yet. */
+export function startingState(): HTMLElement {
+  const title = t('Waiting for the program to start');
+  const text = element('p', {}, t('This can take a while on a busy machine. The timeline then appears by itself.'));
+  return stateBox(
+    { role: 'status', 'data-state': 'starting' },
+    element('h1', {}, title),
+    element('progress', { 'aria-label': title }),
+    text,
+  );
+}
+
 /** For a live trace without any tasks yet. */
 export function waitingState(): HTMLElement {
   const text = element('p', {}, t('The timeline appears with the first event of the program.'));

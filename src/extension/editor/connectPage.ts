@@ -102,6 +102,7 @@ export function connectPage(
     switch (message.kind) {
       case 'ready':
         timeline.loading();
+        if (trace.isStarting) post({ kind: 'starting' });
         place.onMeasured?.(message.heightPx, message.windowHeightPx);
         return attach();
       case 'sized':

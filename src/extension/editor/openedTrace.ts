@@ -4,7 +4,9 @@ import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { displayLanguage } from '../displayLanguage.ts';
 import { pathOf } from '../pathOf.ts';
+import { readRunAt } from '../readRun.ts';
 import { invariantsFileOf } from './invariantsFile.ts';
+import { versionOfTrace, watchTrace } from './traceChanges.ts';
 import { workerLimits } from './workerLimits.ts';
 import type { FromWorker, ToWorker } from './workerMessages.ts';
 
@@ -31,6 +33,9 @@ export class OpenedTrace implements vscode.CustomDocument {
   #lastView = 0;
   /** The last reading state from the worker; null until the first one. */
   #state: TraceState | null = null;
+  /** The version of the files when the worker began to read them. */
+  #version = '';
+  #stopWatching: (() => void) | undefined;
 
   /** @param onRelease - called when the last reference is released */
   constructor(uri: vscode.Uri, script: string, log: vscode.LogOutputChannel, findStartedRun: FindStartedRun, onRelease: () => void) {
@@ -44,6 +49,11 @@ export class OpenedTrace implements vscode.CustomDocument {
   /** Whether this window has started or adopted the run. */
   get isStartedHere(): boolean {
     return this.#findStartedRun(this.uri) !== undefined;
+  }
+
+  /** Whether this window has started the run, and nothing can be read yet. */
+  get isStarting(): boolean {
+    return this.#state === null && this.isStartedHere && !readRunAt(pathOf(this.uri))?.manifest;
   }
 
   /** Adds a reference, which the caller releases with {@link dispose}. */
@@ -116,10 +126,13 @@ export class OpenedTrace implements vscode.CustomDocument {
 
   /** The worker reads local files itself; other files are read through VS Code's file system API. */
   async #read(): Promise<void> {
+    const worker = this.#worker;
     await this.#findStartedRun(this.uri)?.visible;
+    if (this.#worker !== worker) return;
     const file = invariantsFileOf(this.uri);
     if (file !== null) this.#send({ kind: 'invariants', file });
     if (this.uri.scheme === 'file') {
+      this.#version = versionOfTrace(pathOf(this.uri));
       this.#send({ kind: 'read', from: { path: pathOf(this.uri) } });
       return;
     }
@@ -132,6 +145,7 @@ export class OpenedTrace implements vscode.CustomDocument {
   }
 
   #end(): void {
+    this.#stopWatching?.();
     const worker = this.#worker;
     this.#worker = null;
     void worker?.terminate();
@@ -159,7 +173,12 @@ export class OpenedTrace implements vscode.CustomDocument {
   }
 
   #setState(message: TraceState): void {
-    if (message.kind === 'unreadable') this.#log.error(`${pathOf(this.uri)}: ${message.message} (${message.code})`);
+    this.#stopWatching?.();
+    if (message.kind === 'unreadable') {
+      this.#log.error(`${pathOf(this.uri)}: ${message.message} (${message.code})`);
+      if (this.uri.scheme === 'file' && this.#references > 0)
+        this.#stopWatching = watchTrace(pathOf(this.uri), this.#version, () => this.reopen());
+    }
     this.#state = message;
     for (const listener of this.#views.values()) listener(message);
   }

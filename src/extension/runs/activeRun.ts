@@ -15,7 +15,7 @@ export interface ActiveRun {
   readonly file: string;
   /** Resolves when the trace has been written, or that has failed. */
   readonly ended: Promise<RunEnd>;
-  /** Resolves to true when the trace can be opened or after a timeout, and to false if the run ended without a trace. */
+  /** Resolves to true when the trace can be opened, however long that takes, and to false if the run ended without a trace. */
   readonly visible: Promise<boolean>;
   /** Whether the program is known to have ended or been stopped. Its trace may still have to be written. */
   readonly isOver: boolean;

@@ -26,7 +26,6 @@ import { showPreparation } from './showPreparation.ts';
 const pollMs = 100;
 /** Shorter than {@link pollMs}, because the timeline waits for it. */
 const visiblePollMs = 20;
-const startTimeoutMs = 30_000;
 /** If VS Code does not pass on the output within this time, any output opens the terminal. */
 const integrationTimeoutMs = 10_000;
 
@@ -81,7 +80,7 @@ export class LaunchedRun implements ActiveRun {
     void this.#terminal.processId.then(() => this.#closeEarlierTerminals());
     if (readsInput(program)) this.show();
     this.ended = this.#awaitEnd();
-    this.visible = Promise.race([this.ended.then(({ trace }) => trace), waitForFile(join(runFolderOf(file), manifestFileName))]);
+    this.visible = this.#awaitStart();
     if (options.recording.args.includes('--deep')) showPreparation(this);
   }
 
@@ -136,6 +135,15 @@ export class LaunchedRun implements ActiveRun {
     if (this.#readReport() === null || valueOrNull(() => writeFileSync(stopFileOf(this.#report), '')) === null) this.#terminal.dispose();
   }
 
+  /** A start has no time limit, because a busy machine can make it take any time. */
+  #awaitStart(): Promise<boolean> {
+    const manifest = join(runFolderOf(this.file), manifestFileName);
+    const started = Promise.withResolvers<boolean>();
+    const timer = setInterval(() => existsSync(manifest) && started.resolve(true), visiblePollMs);
+    void this.ended.then(({ trace }) => started.resolve(trace));
+    return started.promise.finally(() => clearInterval(timer));
+  }
+
   async #awaitEnd(): Promise<RunEnd> {
     let hasOutput = false;
     for (;;) {
@@ -168,13 +176,6 @@ function findingsFileOf(report: string): string {
 
 function stopFileOf(report: string): string {
   return join(dirname(report), 'stop');
-}
-
-/** Resolves when the file exists, or after {@link startTimeoutMs}. */
-async function waitForFile(file: string): Promise<true> {
-  for (let waitedMs = 0; waitedMs < startTimeoutMs && !existsSync(file); waitedMs += visiblePollMs)
-    await new Promise((resume) => setTimeout(resume, visiblePollMs));
-  return true;
 }
 
 function terminalOptions({ program, node, file, environment, recording, dist }: LaunchOptions, report: string): vscode.TerminalOptions {

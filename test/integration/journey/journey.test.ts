@@ -6,6 +6,7 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { installPackage } from '../../support/vscode/installInWindow.ts';
 import { root } from '../../support/vscode/server.ts';
+import { slowStartSettings } from '../../support/vscode/slowStart.ts';
 import { newProjectPath } from '../../support/vscode/stored.ts';
 import { waitFor } from '../../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../../support/vscode/workbench.ts';
@@ -20,7 +21,7 @@ beforeAll(async () => {
   writeFileSync(join(workspace, 'npm'), '#!/bin/sh\n', { mode: 0o755 });
   vi.stubEnv('PATH', `${workspace}:${process.env.PATH}`);
   // Each repaint of a live timeline is expensive without a GPU, so only the debugged program has one.
-  const own = { heapSnapshot: false, timingsInSource: false, findings: 'afterwards', openTimeline: 'afterwards' };
+  const own = { heapSnapshot: false, timingsInSource: false, findings: 'afterwards', openTimeline: 'afterwards', ...slowStartSettings };
   const settings = Object.fromEntries(Object.entries(own).map(([name, value]) => [`traceConcurrency.${name}`, value]));
   const without = ['json', 'markdown-basics', 'markdown-language-features', 'theme-seti'];
   workbench = await openWorkbench(workspace, { settings, without }).finally(vi.unstubAllEnvs);

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { ensureRunners } from '../../support/runners/packages.ts';
 import { installPackage } from '../../support/vscode/installInWindow.ts';
 import { root } from '../../support/vscode/server.ts';
+import { slowStartSettings } from '../../support/vscode/slowStart.ts';
 import { newProjectPath } from '../../support/vscode/stored.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../../support/vscode/workbench.ts';
@@ -21,7 +22,7 @@ beforeAll(async () => {
   cpSync(join(root, 'test/fixtures/loop'), workspace, { recursive: true });
   symlinkSync(join(ensureRunners('current'), 'node_modules'), join(workspace, 'node_modules'), 'junction');
   // A busy machine causes findings of these rules.
-  const own = { heapSnapshot: false, ignoredRules: ['event-loop-blocked', 'slow-await'] };
+  const own = { heapSnapshot: false, ignoredRules: ['event-loop-blocked', 'slow-await'], ...slowStartSettings };
   const settings = Object.fromEntries(Object.entries(own).map(([name, value]) => [`traceConcurrency.${name}`, value]));
   workbench = await openWorkbench(workspace, { settings });
   await workbench.page.setViewportSize({ width: 1440, height: 900 });
