@@ -42,7 +42,7 @@ import { registerStatusItem } from './runs/statusItem.ts';
 import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
 import { SourceValues } from './values/sourceValues.ts';
 import { whyCommands } from './values/whyCommands.ts';
-import { openWalkthroughOnce } from './walkthrough.ts';
+import { afterWalkthroughHasOpened, openWalkthroughOnce } from './walkthrough.ts';
 import { includeFolder } from './workspaceFile.ts';
 
 /** The commands that are registered together with the lens, the quick fix or the item of the status bar that they belong to. */
@@ -129,7 +129,9 @@ export function activate(context: vscode.ExtensionContext): void {
     vscode.window.registerWebviewViewProvider(timelinePanelId, panel, { webviewOptions }),
     ...Object.entries(handlers).map(([id, handler]) =>
       registerCommand(id as CommandId, (...args) =>
-        (handler as (...args: unknown[]) => Promise<unknown>)(...args).catch((error) => showError(error, log())),
+        afterWalkthroughHasOpened(() => (handler as (...args: unknown[]) => Promise<unknown>)(...args)).catch((error) =>
+          showError(error, log()),
+        ),
       ),
     ),
   );

@@ -31,23 +31,31 @@ export function completeSearchStep(step: 'flaky' | 'break', { kind }: Pick<Explo
   if (kind === 'failure') completeStep(step);
 }
 
-let opening: Promise<void> = Promise.resolve();
+/** Null unless the walkthrough is being opened. */
+let opening: Promise<unknown> | null = null;
 
 export function openWalkthroughOnce(context: vscode.ExtensionContext): void {
-  opening = openIfNew(context).catch(() => {});
+  if (!shouldOpen(context)) return;
+  opening = openWalkthrough(context)
+    .catch(() => {})
+    .then(() => (opening = null));
 }
 
-/** For a command that may have activated the extension: an editor that it opens earlier would be covered. */
-export function whenWalkthroughHasOpened(): Promise<void> {
-  return opening;
+/** Any command may have activated the extension, and the walkthrough would cover an editor that the command opens earlier. */
+export function afterWalkthroughHasOpened<Result>(run: () => Promise<Result>): Promise<Result> {
+  return opening === null ? run() : opening.then(run);
 }
 
 /** VS Code does so itself only for an installation into a window that has the focus, and leaves it behind the active editor. */
-async function openIfNew({ globalState, extensionMode }: vscode.ExtensionContext): Promise<void> {
-  if (extensionMode !== vscode.ExtensionMode.Production || globalState.get(openedKey) === true) return;
-  if (vscode.workspace.getConfiguration('workbench.welcomePage.walkthroughs').get('openOnInstall') === false) return;
+function shouldOpen({ globalState, extensionMode }: vscode.ExtensionContext): boolean {
+  if (extensionMode !== vscode.ExtensionMode.Production || globalState.get(openedKey) === true) return false;
+  if (vscode.workspace.getConfiguration('workbench.welcomePage.walkthroughs').get('openOnInstall') === false) return false;
   // It would cover the timeline or the stop that has activated the extension.
-  if (vscode.window.tabGroups.activeTabGroup.activeTab?.input instanceof vscode.TabInputCustom || vscode.debug.activeDebugSession) return;
+  const showsTimeline = vscode.window.tabGroups.activeTabGroup.activeTab?.input instanceof vscode.TabInputCustom;
+  return !showsTimeline && vscode.debug.activeDebugSession === undefined;
+}
+
+async function openWalkthrough({ globalState }: vscode.ExtensionContext): Promise<void> {
   await globalState.update(openedKey, true);
   // The file that has activated the extension stays in view, and keeps the focus.
   const editor = vscode.window.activeTextEditor;

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { openStored, openWindow, useNpm, useVariable } from '../support/standIn/openWindow.ts';
 import { root } from '../support/standIn/workspace.ts';
 
@@ -114,6 +114,18 @@ it('the walkthrough opens at the first activation only', async () => {
   await expect
     .poll(() => windows.map((w) => w.calls('workbench.action.openWalkthrough')))
     .toEqual([[['trace-concurrency.trace-concurrency#start', false]], []]);
+});
+
+it('a command that has activated the extension waits for the walkthrough, which would cover its editor', async () => {
+  const w = openWindow({ state: { global: new Map(), workspace: new Map() } });
+  const opening = Promise.withResolvers();
+  w.vscode.commands.registerCommand('workbench.action.openWalkthrough', () => opening.promise);
+  const createPanel = vi.spyOn(w.vscode.window, 'createWebviewPanel');
+  void w.execute('newFromTemplate');
+  await expect.poll(() => w.calls('workbench.action.openWalkthrough')).toHaveLength(1);
+  expect(createPanel).not.toHaveBeenCalled();
+  opening.resolve();
+  await expect.poll(() => createPanel).toHaveBeenCalled();
 });
 
 describe('the tools for agents', () => {

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
-import { whenWalkthroughHasOpened } from '../walkthrough.ts';
 
 export function sampleFolder({ globalStorageUri }: vscode.ExtensionContext): string {
   return join(pathOf(globalStorageUri), 'sample');
@@ -19,7 +18,6 @@ export async function openSample(context: vscode.ExtensionContext, keepsEditor: 
   // The folder has no types of Node.js, so the editor would report each import. Unlike a tsconfig.json, this file doesn't affect the run.
   writeFileSync(join(cwd, 'jsconfig.json'), '{ "compilerOptions": { "module": "nodenext", "noCheck": true } }\n');
   const file = vscode.Uri.file(join(cwd, entry));
-  await whenWalkthroughHasOpened();
   const { One, Two } = vscode.ViewColumn;
   const viewColumn = keepsEditor && vscode.window.tabGroups.activeTabGroup.viewColumn === One ? Two : One;
   await vscode.commands.executeCommand('vscode.open', file, { viewColumn, preview: false });

@@ -54,6 +54,9 @@ describe('classifyOutput', () => {
     ['\u001b[0m\u001b]0;a title\u0007\r\n', ['', false, false]],
     ['\r\n\u001b[32mshop on port 80\u001b[0m\r\n\r\n', ['shop on port 80', false, false]],
     ['one\r\ntwo\r\n', ['two', true, false]],
+    ['done\r\nloading\u001b[1G\u001b[0K', ['done', false, false]],
+    ['done\r\n⠙', ['done', false, false]],
+    ['\u001b[1G\u001b[0J> \u001b[3G', ['>', false, true]],
     ['Your name? ', ['Your name?', false, true]],
   ] as const)('of %j is %j', ([data, [lastLine, hasSeveralLines, isUnfinished]]) => {
     expect(classifyOutput(data)).toEqual({ lastLine, hasSeveralLines, isUnfinished });
