@@ -206,7 +206,7 @@ export const commandTable = {
     menus: [runMenu('ended|stopped|failed', '3_change@1')],
     key: { key: 'f2', when: inRunsList },
   }),
-  deleteRun: command<[row?: RunNode]>({
+  deleteRun: command<[clicked?: RunNode, selected?: readonly RunNode[]]>({
     title: 'Delete',
     icon: 'trash',
     menus: [runMenu(over, '3_change@2')],
@@ -350,7 +350,7 @@ export const commandTable = {
       ...testMenus,
     ],
   }),
-  runStepByStep: command({ title: 'Run Step by Step…', menus: [viewTitle('runs', '0_cluster@3', trustedFolder)] }),
+  runStepByStep: command({ title: 'Run Step by Step…', palette: trustedFolder, menus: [viewTitle('runs', '0_cluster@3', trustedFolder)] }),
   takeStep: command<[trace: Uri, request: StepRequest]>(),
   replaySchedule: command<[scheduleOrTrace?: Uri, extra?: 'variables' | undefined]>({
     title: 'Replay Schedule',

@@ -94,6 +94,18 @@ it('deletes a run only after a confirmation that shows its path', async () => {
   }
 });
 
+it.each(['menu', 'key'])('deletes all selected runs by the %s, and closes their timelines', async (way) => {
+  const w = openWindow({ settings: { findings: 'never' } });
+  const inTab = addStoredRun(w.folder, 'wrong');
+  await w.vscode.commands.executeCommand('vscode.open', w.uri(inTab));
+  await (await w.startRun('slow.ts')).end('words');
+  const selection = w.rows().map(({ node }) => node);
+  Object.assign(w.trees.get('traceConcurrency.runs'), { selection });
+  expect([w.tabs().flat().length, w.contexts.timelineInPanel]).toEqual([1, true]);
+  await Promise.all([w.execute('deleteRun', ...(way === 'menu' ? [selection[0], selection] : [])), w.answer('traces of 2 runs', 'Delete')]);
+  expect([w.rows(), w.tabs().flat(), w.contexts.timelineInPanel]).toEqual([[], [], false]);
+});
+
 describe('Run Again', () => {
   function withRun(changes = {}, settings = {}, files = {}) {
     const w = openWindow({ files, settings: { ...quiet, ...settings } });

@@ -3,8 +3,6 @@
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
-import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
-import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { CommandHandlers, CommandId } from '../commandTable.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
@@ -15,6 +13,7 @@ import { readRunAt } from '../readRun.ts';
 import { nameOfProgram, nameOfRun } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
+import { deleteRuns } from './deleteRuns.ts';
 import { recordMore } from './recordMore.ts';
 import { type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
 import type { RunsView } from './runsView.ts';
@@ -24,13 +23,6 @@ type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
 
 export function runCommands(dependencies: RunDependencies, view: RunsView, timelines: Timelines) {
   const { activeRuns, panel } = dependencies;
-  // A key passes no node.
-  const thenRefresh =
-    (act: RunAction) =>
-    async (node?: RunNode): Promise<void> => {
-      await forRun(act)(node ?? view.selected);
-      view.refresh();
-    };
   const forShownRun = async (target: unknown, act: (trace: vscode.Uri) => Promise<void>): Promise<void> => {
     const trace = traceOfTarget(target) ?? activeTrace() ?? panel.trace ?? newestTrace(activeRuns, view);
     if (trace === null) void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
@@ -57,8 +49,15 @@ export function runCommands(dependencies: RunDependencies, view: RunsView, timel
     },
     runAgainWith: (target, suggested) => forShownRun(target, (trace) => recordMore(trace, suggested, dependencies)),
     runWithVariables: (target, further) => runAgainWith(target, (program) => withVariables(program, further)),
-    renameRun: thenRefresh(({ run }) => renameRun(run)),
-    deleteRun: thenRefresh(({ run }) => deleteRun(run)),
+    // A key passes no row to these two.
+    async renameRun(node) {
+      await forRun(({ run }) => renameRun(run))(node ?? view.selection[0]);
+      view.refresh();
+    },
+    async deleteRun(clicked, selected) {
+      await deleteRuns(selected ?? (clicked === undefined ? view.selection : [clicked]), dependencies);
+      view.refresh();
+    },
     revealRun: forRun(async ({ run }) => void (await vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(run.file)))),
   } satisfies Partial<CommandHandlers<CommandId>>;
 }
@@ -146,19 +145,4 @@ async function renameRun(run: ListedRun): Promise<void> {
     void vscode.window.showErrorMessage(
       vscode.l10n.t('Could not rename {0}. A file with this name already exists, or the folder is not writable.', nameOfRun(run)),
     );
-}
-
-/** After confirmation, moves the trace, or the folder of an unfinished run, to the trash. */
-async function deleteRun(run: ListedRun): Promise<void> {
-  const remove = vscode.l10n.t('Delete');
-  const path = run.kind === 'unfinished' ? runFolderOf(run.file) : run.file;
-  const message = vscode.l10n.t('Delete the trace of {0}?', nameOfRun(run));
-  // The name comes from the trace, so the path is shown too.
-  if ((await vscode.window.showWarningMessage(message, { modal: true, detail: path }, remove)) !== remove) return;
-  try {
-    if (isOwn(path)) return await vscode.workspace.fs.delete(vscode.Uri.file(path), { recursive: true, useTrash: true });
-  } catch {
-    // There may be no trash, for example on a remote machine.
-  }
-  removeOwn(path);
 }

@@ -83,8 +83,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     this.#updateContext();
   }
 
-  get selected(): RunNode | undefined {
-    return this.#tree.selection[0];
+  get selection(): readonly RunNode[] {
+    return this.#tree.selection;
   }
 
   refresh(): void {
