@@ -13,6 +13,7 @@ export function captureArrangement(parts: ViewParts): Arrangement {
   return {
     sizes: parts.frame.element.style.cssText,
     openDetails: parts.panels.side.bar.capture(),
+    hasValues: store.get().story?.hasValues ?? host.arrangement?.hasValues ?? false,
     choice: view && { command: commandOf(parts), view },
     zoom: navigation.isChosen ? { command: commandOf(parts), window: store.get().window } : inherited,
   };

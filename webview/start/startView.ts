@@ -27,6 +27,7 @@ import { followViewHeight } from '../view/viewHeight.ts';
 import { createViewPanels } from '../view/viewPanels.ts';
 import { applyArrangement, captureArrangement, inheritedMessages } from './arrangement.ts';
 import { openFirstView, watchInput } from './openFirstView.ts';
+import { showNewValues } from './showNewValues.ts';
 import { addViewTools } from './viewTools.ts';
 
 /**
@@ -50,6 +51,7 @@ export async function startView(
   tools = addViewTools(parts, opened.savedView?.messages ?? inheritedMessages(parts), () => saveView(parts, tools));
   openFirstView(parts, tools.views, opened.savedView, hasInput);
   if (host.arrangement !== undefined) applyArrangement(parts, host.arrangement);
+  showNewValues(parts, hasInput);
   // The splitters and the key that hides the panel change no state.
   new ResizeObserver(() => saveView(parts, tools)).observe(parts.area.lanes.timeline);
   parts.panels.toolbar.showHostCommands(hostCommandsOf(host, parts.live.updates?.state.live ?? false));
