@@ -1,6 +1,6 @@
 // What the side pane of the Messages view says about states and values.
 
-import type { LikelyValue } from '../model/trace/likelyValues.ts';
+import type { LikelyInvariant, LikelyValue } from '../model/trace/likelyValues.ts';
 import type { Nanoseconds } from '../model/units.ts';
 
 export interface StateChange {
@@ -16,4 +16,5 @@ export interface StateNotes {
   readonly stateChanges: readonly StateChange[];
   readonly stateChangeCount: number;
   readonly likelyValues: readonly LikelyValue[];
+  readonly likelyInvariants: readonly LikelyInvariant[];
 }

@@ -41,8 +41,9 @@ function verdictOfFaults(report: ExplorationReport, tried: TriedFaults): readonl
   if (report.kind === 'failure') return failureParagraphs(report.failure, runs, duration, tried);
   if (report.runs === 0) return [[canceledLine(duration), ...doubts]];
   const effort = t('{0} of simulated time in {1}', formatDuration(tried.simulatedMs * 1e6), duration);
+  const narrow = checksResults(tried) ? [] : [withoutChecksLine()];
   return [
-    [noFailureLine(report, doubts, runs, effort), ...doubts, ...triedLines(tried)],
+    [...narrow, noFailureLine(report, [...narrow, ...doubts], runs, effort), ...doubts, ...triedLines(tried)],
     report.kind === 'noFailure' && report.error !== null
       ? [
           { text: t('{0} of them failed, but not again with the same faults:', formatCount(report.unconfirmed)) },
@@ -55,6 +56,15 @@ function verdictOfFaults(report: ExplorationReport, tried: TriedFaults): readonl
       { text: t('The search tries only some combinations of faults, so it does not prove that the program is correct.') },
     ],
   ];
+}
+
+/** Whether a wrong result could have been a failure. */
+export function checksResults({ invariants, hasTests = false }: TriedFaults): boolean {
+  return invariants.length > 0 || hasTests;
+}
+
+function withoutChecksLine(): Line {
+  return { text: t('The search looked only for crashes and hangs, because it checked no invariant and no test.'), emphasis: 'heading' };
 }
 
 export function storyLines(sentences: readonly StorySentence[]): Paragraph {

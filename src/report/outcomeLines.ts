@@ -9,6 +9,8 @@ import type { Line, Paragraph } from './reportLines.ts';
 const maxOutcomes = { ofAllOrders: 30, ofSample: 8 };
 /** Of the output of one outcome. */
 const maxCharacters = 300;
+/** About one line of the side bar. */
+const maxShortOutput = 40;
 
 const endingTexts: Readonly<Record<Ending, () => string>> = {
   passed: () => t('passes'),
@@ -33,13 +35,14 @@ export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: Exp
 
   const outputs = withoutSharedLines(outcomes.map(({ output }) => output));
   const listed = outcomes.slice(0, isComplete === undefined ? maxOutcomes.ofSample : maxOutcomes.ofAllOrders);
-  const items = listed.map((outcome, at) => describeOutcome(outcome, outputs[at]!, at));
+  const hasLongOutput = listed.some((_, at) => outputs[at]!.length > maxShortOutput);
+  const items = listed.map((outcome, at) => describeOutcome(outcome, outputs[at]!, at, hasLongOutput));
   const left = outcomes.length - items.length;
   const rest = left === 0 ? [] : [{ text: t('{0} more are not listed.', formatCount(left)) }];
   return [{ text: isComplete ? t('Outcomes:') : t('Outcomes that were seen:'), emphasis: 'heading' }, ...items, ...rest];
 }
 
-function describeOutcome({ ending, error, isErrorVarying, schedule }: Outcome, output: string, at: number): Line {
+function describeOutcome({ ending, error, isErrorVarying }: Outcome, output: string, at: number, hasParts: boolean): Line {
   const shown = output.length > maxCharacters ? `${output.slice(0, maxCharacters)}…` : output;
   const printed = shown === '' ? t('prints nothing') : t('prints {0}', shown);
   const end = ending === 'failed' && error !== null ? `${endingTexts.failed()}: ${error}` : endingTexts[ending]();
@@ -47,7 +50,8 @@ function describeOutcome({ ending, error, isErrorVarying, schedule }: Outcome, o
   return {
     text: `${at + 1}. ${t('{0}, and {1}', printed, end)}${varies}`,
     kind: 'outcome',
-    ...(schedule !== null && { outcomeIndex: at }),
+    outcomeIndex: at,
+    ...(hasParts && { parts: { ending: `${at + 1}. ${end}${varies}`, output: printed } }),
   };
 }
 

@@ -18,8 +18,10 @@ export interface Line {
   readonly code?: string;
   /** The index of the event or sentence of a failure that this line tells, for the editor's links. */
   readonly storyIndex?: number;
-  /** The index of the outcome that this line tells, if it has a schedule. */
+  /** The index of the outcome that this line tells. */
   readonly outcomeIndex?: number;
+  /** For outcomes among which one has long output: the parts of `text`, which the editor shows below each other. */
+  readonly parts?: { readonly ending: string; readonly output: string };
 }
 
 export type Paragraph = readonly Line[];

@@ -18,7 +18,7 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
 }
 
 function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
-  const { runs, outcomes = [], isComplete, isCanceled } = report;
+  const { runs, outcomes = [], isComplete } = report;
   const duration = formatDuration(report.durationMs * 1e6);
   if (runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.')]];
   const failing = outcomes.filter(({ error }) => error !== null).length;
@@ -44,11 +44,18 @@ function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
     translateCount(runs, 'run', 'runs'),
     duration,
   );
-  const canceled = isCanceled ? [{ text: t('The search was canceled.') }] : [];
-  const summary = [heading, ...leftWaiting, ...doubtLines(report.doubts), ...serverLines(report), ...canceled, { text: effort }];
+  const summary = [heading, ...leftWaiting, ...doubtLines(report.doubts), ...serverLines(report), ...stopLines(report), { text: effort }];
   if (report.kind !== 'failure') return [summary];
   const { error, story } = report.failure;
   return [summary, [{ text: error, kind: 'error' }, ...(story.order === null ? [] : orderLines(story))]];
+}
+
+/** Why a search of all orders has stopped early, unless the program is the reason. */
+function stopLines({ isCanceled, limit }: ExplorationReport): Paragraph {
+  if (isCanceled) return [{ text: t('The search was canceled.') }];
+  if (limit === undefined) return [];
+  const amount = 'ms' in limit ? formatDuration(limit.ms * 1e6) : translateCount(limit.runs, 'run', 'runs');
+  return [{ text: t('The search reached its limit of {0}.', amount) }];
 }
 
 function verdictOfDelays(report: ExplorationReport): readonly Paragraph[] {

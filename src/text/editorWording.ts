@@ -72,6 +72,7 @@ const phrases: EditorWording['phrases'] = [
   ['Give each its own --start', 'Add each program to the cluster as its own command'],
   ['within the time of --timeout', 'in time'],
   ['; use --in-place to run in', '; turn on traceConcurrency.explore.inPlace to run in'],
+  ['leave out --continue to start again', 'choose Search Again'],
   ['add --in-place', 'turn on traceConcurrency.explore.inPlace'],
   ['to start the server too, use --start', 'run the file that starts the server'],
   ['If you trust it, add: --invariants ', 'If you trust it, replay it with the command line, and name its invariants: '],

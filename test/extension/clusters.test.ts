@@ -112,7 +112,9 @@ describe('values, states and instances', () => {
     list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'Choose the faults…']);
     await w.answer('Faults', ['pause']);
     const search = await w.nextProcess();
-    expect(search.args.join(' ').split('--faults ')[1]).toBe('pause --node-state phase --instances Runner peer.js');
+    expect(search.args.join(' ').split('--faults ')[1]).toBe(
+      'pause --expect same phase in the end --node-state phase --instances Runner peer.js',
+    );
     search.end(undefined, 2);
     await w.prompt('explore ended with 2');
   });
@@ -226,6 +228,19 @@ describe('a simulated cluster', () => {
         .map(({ label }) => label.slice(3))
         .sort(),
     ).toEqual(['takeover-failing', 'takeover-passing']);
+  });
+
+  it('is searched for the invariant that the bands of its run suggest, unless the user has chosen another', async () => {
+    const w = open();
+    const { failure } = addStoredSearch(w.folder, 'takeover');
+    for (const ticked of ['at most one role=leader', 'one role=leader in the end']) {
+      const done = w.execute('findFailure', w.uri(failure.timelines.passing));
+      await w.answer('may come from another machine', 'Run');
+      const { items } = await w.answer('Invariants of', ['one role=leader in the end']);
+      expect(items.filter(({ picked, origin }) => picked && origin).map(({ label }) => label)).toEqual([ticked]);
+      (await w.nextProcess()).end(undefined, 2);
+      await Promise.all([done, w.prompt('explore ended with 2')]);
+    }
   });
 
   it('has a verdict that says when it was found, and is hidden while the run of another project is shown', async () => {

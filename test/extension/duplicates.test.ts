@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { entryOf } from '../../src/model/entryOf.ts';
 import { record } from '../e2e/support/record.ts';
+import { clickEachLink } from '../support/standIn/clickEachLink.ts';
 import { makeProject, openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
 
@@ -60,12 +61,12 @@ async function chooseDuplicates(w) {
 }
 
 /** Plays the command line, whose guard has refused a host. */
-async function endWithRefusal(w, search) {
+async function endWithRefusal(w, search, findings = []) {
   const trace = search.args[search.args.indexOf('--out') + 1];
   await w.run('serial', trace);
   const refused = [{ host: 'pay.test', port: null }];
   search.end({
-    findings: [],
+    findings,
     routes: [{ name: 'POST /<b>', verdict: 'same' }],
     refused,
     refusedPrograms: [],
@@ -84,6 +85,16 @@ it.for(['together', 'reads'])('does not offer it after a run whose requests are:
   expect(search.args).not.toContain('--duplicate');
   search.end(undefined, 2);
   await w.prompt('explore ended with 2');
+});
+
+it('each link of the result has an effect', async () => {
+  const w = openShop();
+  const { done } = await chooseDuplicates(w);
+  const { buttons, answer } = await w.prompt(question);
+  answer(buttons[1]);
+  await endWithRefusal(w, await w.nextProcess(), [{ message: 'A race', place: { file: w.path('shop.cjs'), line: 8, column: 1 } }]);
+  await done;
+  await clickEachLink(w, ['Duplicate Again…', 'A race']);
 });
 
 it('still offers the other orders', async () => {

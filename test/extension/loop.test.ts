@@ -195,7 +195,7 @@ describe('Find a Failure', () => {
     const w = openWindow({ settings: quiet });
     void w.execute('findFailure', w.uri(addStoredRun(w.folder, 'words')));
     await w.answer('may come from another machine', 'Run');
-    expect(await searchedArguments(w)).toBe('two words.ts');
+    expect(await searchedArguments(w)).toBe('--all-if-small two words.ts');
   });
 
   it('searches the test at a line, and from the Explorer the whole file', async () => {

@@ -12,7 +12,7 @@ import { observationsOf } from '../observations.ts';
 import type { InstanceNodes } from './addInstances.ts';
 import type { GraphDraft } from './graphDraft.ts';
 import { pointCode } from './nodeGraph.ts';
-import { spelledStateOf } from './parseState.ts';
+import { type Owners, spelledStateOf } from './parseState.ts';
 import { presumedPortsOf } from './presumedPorts.ts';
 
 type Change = Observation<'spelledState'>;
@@ -29,7 +29,7 @@ interface Holder {
 /** A band has room for two. */
 const maxPlaces = 2;
 
-/** `nodeOf`: by thread. Does nothing if the user has chosen or published states, so invariants never see these. O(changes log events + messages). */
+/** `nodeOf`: by thread. Does nothing if the user has chosen or published states, so a file of invariants never sees these. O(changes log events + messages). */
 export function addSpelledStates(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, inner: InstanceNodes): void {
   const all = observationsOf(trace, 'spelledState');
   const hasOwnStates = trace.threads.some(({ node }) => node?.annotations.some((each) => each.step === 'state' || each.id !== ''));
@@ -44,9 +44,9 @@ export function addSpelledStates(trace: Trace, draft: GraphDraft, nodeOf: Int32A
     .sort((a, b) => countNodes(b) - countNodes(a) || countTexts(b) - countTexts(a) || (fieldOf(a) < fieldOf(b) ? -1 : 1))
     .filter((place, at, sorted) => sorted.findIndex((other) => fieldOf(other) === fieldOf(place)) === at)
     .slice(0, maxPlaces);
-  const fields = places.map(fieldOf);
+  const owners = new Map(places.map((holders) => [fieldOf(holders), holders[0].changes[0].owner]));
   for (const holders of Map.groupBy(places.flat(), ({ node, thread }) => `${node} ${thread}`).values())
-    addChanges(trace, draft, holders, fields);
+    addChanges(trace, draft, holders, owners);
 }
 
 const fieldOf = (holders: readonly Holder[]): string => holders[0].changes[0].field;
@@ -101,7 +101,8 @@ function findHolders(trace: Trace, all: readonly Change[], nodeOf: Int32Array, i
 }
 
 /** `holders`: of one node in one thread. Its state is unknown from the start of a gap, and once a place has changed too fast. */
-function addChanges(trace: Trace, draft: GraphDraft, holders: readonly Holder[], fields: readonly string[]): void {
+function addChanges(trace: Trace, draft: GraphDraft, holders: readonly Holder[], owners: Owners): void {
+  const fields = [...owners.keys()];
   const [{ node, thread }] = holders;
   const gaps = trace.threads[thread].gaps.map(({ fromNs }) => ({ timeNs: fromNs + 1, step: 'gap' }) as const);
   const texts = new Map<string, string>();
@@ -116,7 +117,7 @@ function addChanges(trace: Trace, draft: GraphDraft, holders: readonly Holder[],
     if (key === last) continue;
     last = key;
     const source = change.step === 'gap' ? 0 : change.source;
-    const create = (): number => draft.states.push(spelledStateOf(Object.fromEntries(values), source)) - 1;
+    const create = (): number => draft.states.push(spelledStateOf(Object.fromEntries(values), source, owners)) - 1;
     const state = values.length === 0 ? -1 : entryOf(indexes, `${source} ${key}`, create);
     draft.addPoint(node, pointCode.state, lastEventAt(trace, thread, change.timeNs), change.timeNs, state);
   }

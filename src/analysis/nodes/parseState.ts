@@ -5,8 +5,11 @@ import { parseCleanJson } from '../../model/texts/cleanText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { constantNamesKey, maxValueFields, type NodeState } from '../../model/trace/nodes.ts';
 
+/** By field: the class or the object that has it. For a variable, this is no identifier. */
+export type Owners = ReadonlyMap<string, string>;
+
 const constantNames = new WeakMap<NodeState, NodeState>();
-const spelledSources = new WeakMap<NodeState, SourceIndex>();
+const spelledOrigins = new WeakMap<NodeState, { readonly source: SourceIndex; readonly owners: Owners }>();
 
 /** A trace is untrusted. The result is frozen, because the user's predicates get it. */
 export function parseState(json: string): NodeState {
@@ -26,14 +29,19 @@ export function constantNamesOf(state: NodeState): NodeState | undefined {
 }
 
 /** Marks a state as one that the source spells. `source`: its assignment, or 0. */
-export function spelledStateOf(state: NodeState, source: SourceIndex): NodeState {
-  spelledSources.set(state, source);
+export function spelledStateOf(state: NodeState, source: SourceIndex, owners: Owners): NodeState {
+  spelledOrigins.set(state, { source, owners });
   return state;
 }
 
 /** Undefined unless the source spells the state. Any other one has an event with its line. */
 export function sourceOfSpelled(state: NodeState | undefined): SourceIndex | undefined {
-  return state && spelledSources.get(state);
+  return state && spelledOrigins.get(state)?.source;
+}
+
+/** Undefined unless the source spells the state. */
+export function ownersOfSpelled(state: NodeState): Owners | undefined {
+  return spelledOrigins.get(state)?.owners;
 }
 
 export function shownState(state: NodeState): NodeState {

@@ -20,6 +20,8 @@ export interface AllOrdersRequest extends ExploreRequest {
 
 interface SavedState extends OrdersState {
   readonly limits: readonly Limit[];
+  /** Of all searches so far, like the number of runs. */
+  readonly durationMs: number;
 }
 
 /** Starting another warm process takes as long as so many runs. */
@@ -42,8 +44,8 @@ export async function exploreAllOrders(request: AllOrdersRequest, installation: 
     const isOutputVarying = search.outcomes.hasTestReport;
     const seen = isOutputVarying ? search.outcomes.listEndings() : search.outcomes.list();
     const outcomes = reportOutcomes(seen, outcomeFilesOf(search.usualErrors, session));
-    const state = keepState(search, identify, session);
-    const durationMs = performance.now() - startMs;
+    const durationMs = (saved?.durationMs ?? 0) + performance.now() - startMs;
+    const state = keepState(search, durationMs, identify, session);
     const verdict = await judge(search, session, installation);
     return {
       version: 1,
@@ -53,6 +55,7 @@ export async function exploreAllOrders(request: AllOrdersRequest, installation: 
       isComplete: doubts.length === 0,
       doubts,
       state,
+      limit: search.state === undefined ? undefined : limitOf(search, saved, request),
       freshProcesses: runner.obstacle && search.runs > 1 ? describeObstacle(runner.obstacle) : undefined,
       realFiles: command.limits.realFiles,
       servers: command.servers.all,
@@ -89,12 +92,26 @@ async function searchOrders(runner: OrderRunner, saved: SavedState | undefined, 
   }
 }
 
+/** For a search that could have gone on. */
+function limitOf({ runs }: AllOrders, saved: SavedState | undefined, request: ExploreRequest): ExplorationReport['limit'] {
+  const { maxRuns, searchMs, signal } = request;
+  if (signal.aborted) return undefined;
+  const earlierRuns = saved?.outcomes.reduce((sum, outcome) => sum + outcome.runs, 0) ?? 0;
+  const hasRunsLeft = maxRuns === null || runs - earlierRuns < maxRuns;
+  return hasRunsLeft && searchMs !== null ? { ms: searchMs } : { runs: maxRuns! };
+}
+
 /** Returns the path of the saved state, if there is one. */
-function keepState({ state }: AllOrders, identify: () => SearchIdentity, { path, command, saving }: Session): string | undefined {
+function keepState(
+  { state }: AllOrders,
+  durationMs: number,
+  identify: () => SearchIdentity,
+  { path, command, saving }: Session,
+): string | undefined {
   if (state === undefined) return undefined;
   const statePath = statePathOf(path);
   const isSaved = saving.save(statePath, () =>
-    saveSearch(statePath, identify(), { ...state, limits: command.limits.all } satisfies SavedState),
+    saveSearch(statePath, identify(), { ...state, limits: command.limits.all, durationMs } satisfies SavedState),
   );
   return isSaved ? statePath : undefined;
 }

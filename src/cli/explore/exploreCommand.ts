@@ -5,9 +5,10 @@ import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
 import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
 import { describeObstacle } from '../../model/schedule/keptRunner.ts';
-import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
+import { defaultAllOrdersMs, type ExplorationReport, type ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { exploreAllOrders } from './exploreAllOrders.ts';
 import { findRowConflicts } from './findRowConflicts.ts';
 import { findVariables } from './findVariables.ts';
 import { KeptRuns } from './keptRuns.ts';
@@ -26,20 +27,36 @@ import {
 } from './session.ts';
 import { withTimelines } from './timelines.ts';
 
+export interface DelaysRequest extends ExploreRequest {
+  /** Whether a small program gets the search of all orders instead. */
+  readonly prefersAllOrders?: boolean;
+}
+
 /** Each run that hangs takes the whole time limit. */
 const minShrinkingMs = 180_000;
 
 /** If it is canceled, returns what is known by then. @throws HostError */
-export async function exploreCommand(request: ExploreRequest, installation: Installation): Promise<ExplorationReport> {
+export async function exploreCommand(request: DelaysRequest, installation: Installation): Promise<ExplorationReport> {
+  const report = await exploreDelays(request, installation);
+  return report ?? exploreAllOrders({ ...request, maxRuns: null, searchMs: request.searchMs ?? defaultAllOrdersMs }, installation);
+}
+
+/** Resolves to null after the first run if the search of all orders takes over. */
+async function exploreDelays(request: DelaysRequest, installation: Installation): Promise<ExplorationReport | null> {
   const startMs = performance.now();
   const session = openSession(request, installation);
   const { command, path, saving } = session;
   let restoreFile: (() => void) | undefined;
   const keptRuns = new KeptRuns(command, () => exploration.usualErrors, request.maxRuns);
+  const isTimeUp = startClock(request.searchMs ?? Number.POSITIVE_INFINITY);
+  // Another search would repeat the real actions of the first run without consent.
+  const hasStayedInCopy = (): boolean => command.limits.all.length + command.servers.all.length === 0;
+  const givesWay = (): boolean =>
+    request.prefersAllOrders === true && exploration.runs === 1 && isSmall(exploration, session) && hasStayedInCopy();
   const exploration: Exploration = new Exploration(createRunner(session, keptRuns), {
     ...request,
     jobs: () => jobsOf(request, command.servers.all.length > 0),
-    isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
+    isTimeUp: () => isTimeUp() || givesWay(),
     startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     onFailure(found: ExplainedFailure): void {
       if (request.onInterim === undefined) return;
@@ -68,6 +85,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   });
   try {
     await unlessCanceled(exploration.explore(), request.signal);
+    if (givesWay() && !request.signal.aborted) return null;
     const { usualErrors, hasPassed, unconfirmed, waitingLines } = exploration;
     if (exploration.failure === undefined) {
       saving.save(path, () => restoreFile?.());
@@ -106,13 +124,18 @@ function createRunner(session: Session, keptRuns: KeptRuns): Runner {
 }
 
 function describeOutcomes(
-  { outcomes, usualErrors, baseline }: Exploration,
+  exploration: Exploration,
   session: Session,
 ): Pick<ExplorationReport, 'outcomes' | 'isOutputVarying' | 'fitsAllOrders'> {
+  const { outcomes, usualErrors } = exploration;
   return {
     ...reportSeenOutcomes(outcomes, outcomeFilesOf(usualErrors, session)),
-    fitsAllOrders: session.request.kind === 'program' && baseline !== undefined && fitsAllOrders(baseline),
+    fitsAllOrders: isSmall(exploration, session),
   };
+}
+
+function isSmall({ baseline }: Exploration, { request }: Session): boolean {
+  return request.kind === 'program' && baseline !== undefined && fitsAllOrders(baseline);
 }
 
 /** A deadlock can be the cause of a timeout or of a failed assertion, so the run of the report is checked for one. */

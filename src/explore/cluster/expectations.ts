@@ -3,6 +3,8 @@
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
 
 export interface Expectation extends Invariant {
+  /** The example that has the same form. */
+  readonly form: ExpectationForm;
   /** Whether it only has to hold when the faults are over. */
   readonly isFinal: boolean;
   /** Whether the user may also mean the nodes that have ended, as with the outcome of a transaction. */
@@ -20,6 +22,8 @@ export const expectationForms = [
   'same leader in the end',
   'never outcome=commit and outcome=abort',
 ] as const;
+
+export type ExpectationForm = (typeof expectationForms)[number];
 
 type Nodes = Readonly<Record<string, NodeState>>;
 
@@ -50,30 +54,36 @@ function parse(given: string, value: string): Expectation | null {
       .exec(name)
       ?.slice(1)
       .map((text) => text && withoutQuotes(text)) ?? [];
-  const create = (isFinal: boolean, fields: readonly (string | undefined)[], holds: Invariant['holds']): Expectation => ({
+  const create = (form: ExpectationForm, fields: readonly (string | undefined)[], holds: Invariant['holds']): Expectation => ({
     name,
-    isFinal,
+    form,
+    isFinal: form.endsWith('in the end'),
     values: Array.from(name.matchAll(new RegExp(value, 'gu')), ([, key, wanted]) => [keyOfField(key!), withoutQuotes(wanted!)] as const),
     fields: [...new Set(fields.filter((each) => each !== undefined))],
     holds,
   });
   const [role, leader, term] = match(`at most (?:one|1) ${value}(?:${gap}per ${field})?`);
   if (role !== undefined)
-    return create(false, [role, term], (nodes) => {
+    return create(term === undefined ? 'at most one role=leader' : 'at most one role=leader per term', [role, term], (nodes) => {
       // If no node has the field, it may be misspelled, which the report says instead.
       if (term !== undefined && Object.values(nodes).every((state) => read(state, term) === undefined)) return true;
       const terms = having(nodes, role, leader!).map((state) => term && read(state, term));
       return new Set(terms).size === terms.length;
     });
   const [finalRole, finalLeader] = match(`(?:exactly )?(?:one|1) ${value}${inTheEnd}`);
-  if (finalRole !== undefined) return create(true, [finalRole], (nodes) => having(nodes, finalRole, finalLeader!).length === 1);
+  if (finalRole !== undefined)
+    return create('one role=leader in the end', [finalRole], (nodes) => having(nodes, finalRole, finalLeader!).length === 1);
   const [agreed] = match(`same ${field}${inTheEnd}`);
   if (agreed !== undefined)
-    return create(true, [agreed], (nodes) => new Set(Object.values(nodes).flatMap((state) => read(state, agreed) ?? [])).size < 2);
+    return create(
+      'same leader in the end',
+      [agreed],
+      (nodes) => new Set(Object.values(nodes).flatMap((state) => read(state, agreed) ?? [])).size < 2,
+    );
   const [first, one, second, other] = match(`never ${value}(?:${gap}and | ?&& ?)${value}`);
   if (first === undefined) return null;
   const lacksOne = (nodes: Nodes): boolean => having(nodes, first, one!).length === 0 || having(nodes, second!, other!).length === 0;
-  return { ...create(false, [first, second], lacksOne), concernsEnded: true };
+  return { ...create('never outcome=commit and outcome=abort', [first, second], lacksOne), concernsEnded: true };
 }
 
 function withoutQuotes(text: string): string {

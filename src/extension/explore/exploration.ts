@@ -12,8 +12,8 @@ export interface ExploreOptions {
   readonly program: ExploredProgram;
   readonly runs: number;
   readonly seed: number;
-  /** Then `runs` does not apply. */
-  readonly triesAllOrders?: boolean;
+  /** Without it, a small program gets all orders, and any other one delays. `runs` applies only to delays. */
+  readonly strategy?: 'allOrders' | 'delays' | undefined;
   readonly isInPlace: boolean;
   readonly environment: Readonly<Record<string, string>>;
   /** Path of the Node.js executable. */

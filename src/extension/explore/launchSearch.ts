@@ -111,7 +111,11 @@ function searchWithProgress(
     let shownRuns = 0;
     const onProgress = (progress: ExplorationProgress): void => {
       const done = progress.phase === 'exploring' ? progress.runs : shownRuns;
-      shown.report({ message: progressText(progress, runs), ...(runs !== null && { increment: (100 * (done - shownRuns)) / runs }) });
+      const maxRuns = progress.outcomes === undefined ? runs : null;
+      shown.report({
+        message: progressText(progress, maxRuns),
+        ...(maxRuns !== null && { increment: (100 * (done - shownRuns)) / maxRuns }),
+      });
       shownRuns = done;
       if (progress.report !== undefined) onInterim?.(progress.report);
     };

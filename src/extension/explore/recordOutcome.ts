@@ -15,10 +15,8 @@ import { resetOptions } from './realServers.ts';
 const sameOrder = /The same (?:run|failure), in the same order/;
 
 /** Resolves to the path of the trace, or to null if it was canceled. Rejects with the words of `replay` if the run has differed. */
-export async function recordOutcome(exploration: Exploration, index: number, context: vscode.ExtensionContext): Promise<string | null> {
-  const { program, report } = exploration;
-  const schedule = report.outcomes?.[index]?.schedule;
-  if (!schedule) return null;
+export async function recordOutcome(exploration: Exploration, schedule: string, context: vscode.ExtensionContext): Promise<string | null> {
+  const { program } = exploration;
   const trace = `${schedule.slice(0, -scheduleExtension.length)}.ctrace`;
   if (existsSync(trace)) return trace;
   const launcher = await prepareLauncher(program, context);

@@ -26,7 +26,7 @@ type UriOf = (link: Link) => string;
 
 export function resultPage(title: string, content: ResultContent, language: string, uriOf: UriOf): string {
   const [verdict = [], ...details] = content.paragraphs;
-  const itemOf = (line: Line): string => `<li>${withLinks(line.text, content.linksIn(line), uriOf)}</li>`;
+  const itemOf = (line: Line): string => `<li>${withLinks(line.text, content.linksIn(line), uriOf)}${longOutputOf(line)}</li>`;
   const buttons = content.actions.map((link) => anchor(link, uriOf));
   const parts = [
     element('h1', title),
@@ -51,6 +51,17 @@ export function noteMissingTimeline(paragraphs: readonly Paragraph[], report: Ex
   return paragraphs.toSpliced(1, 0, [{ text: t('This failure has no timeline. Any timeline that is open shows another run.') }]);
 }
 
+/** The link of an outcome, if it can be replayed. The schedule of the search itself stands for a single outcome. */
+export function outcomeLinks(
+  { text, outcomeIndex }: Line,
+  report: ExplorationReport,
+  open: (schedule: string) => unknown,
+): readonly Link[] {
+  const { outcomes = [], file } = report;
+  const schedule = outcomes[outcomeIndex!]?.schedule ?? (outcomes.length === 1 ? file : null);
+  return schedule === null ? [] : [{ label: text, follow: () => open(schedule) }];
+}
+
 function paragraphAsHtml(paragraph: Paragraph, itemOf: (line: Line) => string): readonly string[] {
   const lines = paragraph.map((line) => ({ ...line, text: editorTextOf(line) })).filter(({ text }) => text !== '');
   return lines.flatMap(({ text, kind, emphasis }, at) => {
@@ -64,9 +75,15 @@ function paragraphAsHtml(paragraph: Paragraph, itemOf: (line: Line) => string): 
   });
 }
 
-function editorTextOf({ kind, text, editorText }: Line): string {
+function editorTextOf({ kind, text, editorText, parts }: Line): string {
+  if (parts !== undefined) return parts.ending;
   const quotesProgram = kind === 'error' || kind === 'outcome';
   return quotesProgram ? text : reword(editorText ?? text);
+}
+
+/** The style shows its first lines, and the tooltip the rest. */
+function longOutputOf({ parts }: Line): string {
+  return parts === undefined ? '' : `\n<p class="printed" title="${escapeHtml(parts.output)}">${escapeHtml(parts.output)}</p>`;
 }
 
 function withLinks(text: string, links: readonly Link[], uriOf: UriOf): string {
@@ -107,6 +124,8 @@ p { margin: 6px 0; }
 ol, ul { margin: 4px 0 12px; padding-left: 20px; }
 li { margin: 2px 0; }
 ul.outcome { list-style: none; padding-left: 0; }
+.printed { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden; margin: 0 0 6px;
+  color: var(--vscode-descriptionForeground); }
 pre { margin: 6px 0; padding: 6px 8px; white-space: pre-wrap; font: 0.92em var(--vscode-editor-font-family);
   background: var(--vscode-textCodeBlock-background); }
 a { text-decoration: var(--text-link-decoration, none); }

@@ -22,7 +22,7 @@ import { completeSearchStep } from '../walkthrough.ts';
 import { type Exploration, type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { recordOutcome } from './recordOutcome.ts';
 import { debugFailure, replayFailure } from './repeatFailure.ts';
-import { type Link, noteMissingTimeline, type ResultContent } from './resultPage.ts';
+import { type Link, noteMissingTimeline, outcomeLinks, type ResultContent } from './resultPage.ts';
 import type { SearchDependencies } from './resultView.ts';
 import { type ExploreRequest, startExploration } from './startExploration.ts';
 import { writeRegressionTest } from './writeRegressionTest.ts';
@@ -68,8 +68,9 @@ function contentOf(exploration: Exploration, dependencies: SearchDependencies): 
   const { report, isRunning } = exploration;
   const failure = report.kind === 'failure' ? report.failure : undefined;
   const events = failure === undefined ? [] : eventsOf(failure.story);
-  const linksIn = ({ text: label, storyIndex = -1, outcomeIndex }: Line): readonly Link[] => {
-    if (outcomeIndex !== undefined) return [{ label, follow: () => showOutcome(exploration, outcomeIndex, dependencies) }];
+  const linksIn = (line: Line): readonly Link[] => {
+    const { text: label, storyIndex = -1, kind } = line;
+    if (kind === 'outcome') return outcomeLinks(line, report, (schedule) => showOutcome(exploration, schedule, dependencies));
     const place = events[storyIndex]?.place;
     return place ? [{ label, follow: () => revealSource(place, undefined, vscode.ViewColumn.One) }] : [];
   };
@@ -103,22 +104,22 @@ function failureActions(failed: FailedExploration, isRunning: boolean, dependenc
   return [...actions, { label, follow: () => showBothRuns(timelines, runs) }];
 }
 
-function furtherSearches(exploration: Exploration, dependencies: SearchDependencies): readonly Link[] {
-  const { program, seed, runs, triesAllOrders = false, report } = exploration;
+function furtherSearches({ program, seed, runs, strategy, report }: Exploration, dependencies: SearchDependencies): readonly Link[] {
   const searchWith = (label: string, options: Omit<ExploreRequest, 'program'>): Link => ({
     label,
     follow: () => search({ program, ...options }, dependencies),
   });
-  const again = searchWith(t('Search Again'), { seed, runs, triesAllOrders });
-  const allOrders = report.fitsAllOrders ? [searchWith(t('Try All Orders'), { triesAllOrders: true })] : [];
-  if (report.kind !== 'noFailure') return [...allOrders, again];
-  const wasOfAllOrders = report.isComplete !== undefined;
-  if (wasOfAllOrders) return [again];
-  return [...allOrders, searchWith(t('Try {0} More', formatCount(moreRuns)), { seed: seed + report.runs, runs: moreRuns }), again];
+  const links: Link[] = [];
+  if (report.state !== undefined) links.push(searchWith(t('Continue'), { seed, strategy: 'allOrders', continued: report.state }));
+  if (report.fitsAllOrders) links.push(searchWith(t('Try All Orders'), { strategy: 'allOrders' }));
+  if (report.kind === 'noFailure' && report.isComplete === false) links.push(searchWith(t('Try Random Delays'), { strategy: 'delays' }));
+  if (report.kind === 'noFailure' && report.isComplete === undefined)
+    links.push(searchWith(t('Try {0} More', formatCount(moreRuns)), { seed: seed + report.runs, runs: moreRuns, strategy: 'delays' }));
+  return [...links, searchWith(t('Search Again'), { seed, runs, strategy })];
 }
 
-async function showOutcome(exploration: Exploration, index: number, { context, panel, timelines }: SearchDependencies): Promise<void> {
-  const trace = await recordOutcome(exploration, index, context);
+async function showOutcome(exploration: Exploration, schedule: string, { context, panel, timelines }: SearchDependencies): Promise<void> {
+  const trace = await recordOutcome(exploration, schedule, context);
   if (trace) await revealRun(vscode.Uri.file(trace), panel, timelines, true);
 }
 

@@ -6,22 +6,33 @@ import type { Exploration, ExploreOptions } from './exploration.ts';
 import { launchSearch, prepareLauncher, programArguments } from './launchSearch.ts';
 import { resetOptions } from './realServers.ts';
 
-export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed' | 'triesAllOrders'>>;
+export interface ExploreRequest extends Pick<ExploreOptions, 'program'>, Partial<Pick<ExploreOptions, 'runs' | 'seed' | 'strategy'>> {
+  /** The path of the saved state of a search of all orders. */
+  readonly continued?: string;
+}
+
 type WatchedRequest = ExploreRequest & { readonly onInterim: (known: Exploration) => void };
 
 /** Resolves to null if nothing has run. Rejects if the command line reports an error. */
 export async function startExploration(request: WatchedRequest, context: vscode.ExtensionContext): Promise<Exploration | null> {
-  const { program, runs = readSettings(program.folder?.uri).exploreRuns, seed = 0, triesAllOrders = false } = request;
+  const { program, runs = readSettings(program.folder?.uri).exploreRuns, seed = 0, strategy } = request;
   const launcher = await prepareLauncher(program, context);
   if (launcher === null) return null;
   const firstMessage = vscode.l10n.t('running the program once without added delays');
-  const onInterim = (known: Exploration['report']): void => request.onInterim({ ...launcher, program, runs, seed, report: known });
+  const onInterim = (known: Exploration['report']): void =>
+    request.onInterim({ ...launcher, program, runs, seed, strategy, report: known });
   const report = await launchSearch(launcher, {
-    runs: triesAllOrders ? null : runs,
+    runs: strategy === 'allOrders' ? null : runs,
     seed,
-    args: [...(triesAllOrders ? ['--all'] : []), ...resetOptions(program), ...programArguments(program)],
+    args: [...strategyOptions(request), ...resetOptions(program), ...programArguments(program)],
     firstMessage,
     onInterim,
   });
-  return report && { ...launcher, program, runs, seed, triesAllOrders, report };
+  return report && { ...launcher, program, runs, seed, strategy, report };
+}
+
+function strategyOptions({ program, strategy, continued }: ExploreRequest): readonly string[] {
+  if (continued !== undefined) return ['--all', '--continue', continued];
+  if (strategy === 'allOrders') return ['--all'];
+  return strategy === undefined && program.kind === 'program' ? ['--all-if-small'] : [];
 }

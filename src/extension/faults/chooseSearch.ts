@@ -1,8 +1,8 @@
 // Asks what to search: the cluster, unless a run names it, its invariants and nodes, and on request the kinds of faults.
 
 import * as vscode from 'vscode';
-import { expectationForms, keyOfField, parseTypedExpectation } from '../../explore/cluster/expectations.ts';
 import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
+import { readBandInvariants } from '../../protocol/bandInvariants.ts';
 import { type Choice, isAmong, valuesOf } from '../choices.ts';
 import { hasSavedCluster, isWholeSystem, pickCluster } from '../clusters/pickCluster.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
@@ -11,26 +11,25 @@ import { mayRun } from '../explore/launchSearch.ts';
 import { changeChoices, choicesOf } from '../fields/programChoices.ts';
 import { asCount } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
-import { appOfProgram, type Program, programOfApp, programOfFile, programOfTrace } from '../program.ts';
+import { appOfProgram, identityOf, type Program, programOfApp, programOfFile, programOfTrace } from '../program.ts';
 import { readRunAt } from '../readRun.ts';
 import { nameOfProgram } from '../runName.ts';
+import { readOnce } from '../runs/readOnce.ts';
 import { programToRepeat, showNoCommand } from '../runs/runAgain.ts';
 import { choicesOfRun, itemOf, readOverview } from '../runs/runAgainMenu.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readSettings, withRealPaths } from '../settings.ts';
 import { appOf, settingOfProject } from '../subproject.ts';
 import type { Search } from './clusterResult.ts';
+import { completeExpectations, type InvariantItem, invariantItems, type KnownStates } from './invariantItems.ts';
 
-interface Subject {
+interface Subject extends KnownStates {
   readonly program: Program;
   /** What its run has recorded or suggests, and the program does not have yet. */
   readonly added: readonly Choice[];
-  /** The names of the states that its nodes are known to have. */
-  readonly states: readonly string[];
 }
 
-interface SearchItem extends vscode.QuickPickItem {
-  readonly origin?: 'file' | 'expectation' | 'newExpectation' | 'faults';
+interface SearchItem extends InvariantItem {
   readonly choice?: Choice;
 }
 
@@ -45,6 +44,15 @@ export async function chooseSearch(
   return subject && chooseChecks(subject, dependencies.context.workspaceState, hasFaults);
 }
 
+/** For a program that the user has chosen before. The run in the panel tells its states, if it is a run of that program. */
+export async function chooseSearchAgain(dependencies: RunDependencies, program: Program): Promise<Search | undefined> {
+  const { trace } = dependencies.panel;
+  const shown = programOfTrace(trace);
+  const isShown = shown !== undefined && identityOf(shown) === identityOf(program);
+  const subject = await describeSubject(dependencies, program, isShown ? trace : null);
+  return chooseChecks(subject, dependencies.context.workspaceState, true);
+}
+
 /** A given run is taken without a question, unless it may be a part of a cluster that its project has saved. */
 async function pickSubject(dependencies: RunDependencies, given: vscode.Uri | null): Promise<Subject | undefined> {
   const file = given === null ? vscode.window.activeTextEditor?.document.uri : undefined;
@@ -54,7 +62,7 @@ async function pickSubject(dependencies: RunDependencies, given: vscode.Uri | nu
   const program = await pickCluster(programOfEditor(file, shown), shown);
   if (program === undefined) return undefined;
   if (program === shown) return subjectOfRun(dependencies, trace!);
-  return { program, added: [], states: valuesOf(choicesOf(program, dependencies.context.workspaceState), 'node-state') };
+  return describeSubject(dependencies, program, null);
 }
 
 /** Leaves out an app whose run is shown, because the run also knows the states of its nodes. */
@@ -65,16 +73,21 @@ function programOfEditor(file: vscode.Uri | undefined, shown: Program | undefine
   return isShown ? undefined : programOfApp(app);
 }
 
-async function subjectOfRun({ traces, context }: RunDependencies, trace: vscode.Uri): Promise<Subject | undefined> {
+async function subjectOfRun(dependencies: RunDependencies, trace: vscode.Uri): Promise<Subject | undefined> {
   const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
   if (run === null) return void showNoCommand();
   const program = await programToRepeat(run);
-  if (program === null) return undefined;
-  const overview = await readOverview(traces, trace);
+  return program === null ? undefined : describeSubject(dependencies, program, trace);
+}
+
+/** `trace`: a run of the program, if there is one. */
+async function describeSubject({ traces, context }: RunDependencies, program: Program, trace: vscode.Uri | null): Promise<Subject> {
+  const overview = trace && (await readOverview(traces, trace));
   const chosen = choicesOf(program, context.workspaceState);
   const added = withRealPaths(choicesOfRun(overview, chosen), program.cwd).filter((choice) => !isAmong(chosen, choice));
   const { states = [], changed = [] } = overview?.fields ?? {};
-  return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...states, ...changed])] };
+  const invariants = (trace && (await readOnce(traces.acquire(trace), readBandInvariants))) ?? [];
+  return { program, added, invariants, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...states, ...changed])] };
 }
 
 /** `memory` keeps the answer for the next time. */
@@ -86,7 +99,7 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   const earlierKinds = memory.get<readonly FaultKind[]>(`faults ${key}`, []);
   const items: readonly SearchItem[] = [
     ...(file === null ? [] : [{ origin: 'file', label: vscode.workspace.asRelativePath(file), description, picked: true } as const]),
-    ...expectationItems(memory.get(`expectations ${key}`, []), states),
+    ...invariantItems(memory.get(`expectations ${key}`, []), subject, file !== null),
     ...(added.length === 0 ? [] : [separator(vscode.l10n.t('Nodes and their states'))]),
     ...added.map((choice) => itemOf(choice, program, true)),
     ...(hasFaults ? faultItems(earlierKinds) : []),
@@ -108,31 +121,6 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   const checks = { invariants: picked.some(({ origin }) => origin === 'file') ? file : null, expectations };
   const runs = asCount(settingOfProject(program.cwd, 'explore.runs')) || readSettings(program.folder?.uri).exploreRuns;
   return { program, checks, kinds, seed: 0, runs };
-}
-
-/** Empty for an invariant that the user has written. */
-function meaningOf(expectation: string): string {
-  const meanings = [
-    vscode.l10n.t('no two nodes have this value at the same time'),
-    vscode.l10n.t('no two nodes have this value in the same term'),
-    vscode.l10n.t('exactly one node has this value after the last fault'),
-    vscode.l10n.t('all nodes agree when the faults are over'),
-    vscode.l10n.t('these two values never both occur in the cluster'),
-  ];
-  return meanings[(expectationForms as readonly string[]).indexOf(expectation)] ?? '';
-}
-
-/** Those of the last search, those whose variables the nodes have, and one item for writing another. */
-function expectationItems(earlier: readonly string[], states: readonly string[]): readonly SearchItem[] {
-  const fits = (form: string): boolean => parseTypedExpectation(form)!.fields.every((field) => states.map(keyOfField).includes(field));
-  const [atOnce, perTerm] = expectationForms;
-  // Nodes with terms can be correct and still have two leaders at once.
-  const fitting = expectationForms.filter((form) => fits(form) && !(form === atOnce && fits(perTerm!)));
-  const ready = [...new Set([...earlier, ...fitting])];
-  return [
-    ...ready.map((label) => ({ origin: 'expectation', label, description: meaningOf(label), picked: earlier.includes(label) }) as const),
-    { origin: 'newExpectation', label: vscode.l10n.t('Write another invariant…') },
-  ];
 }
 
 function separator(label: string): SearchItem {
@@ -162,29 +150,4 @@ async function pickFaults(earlier: readonly FaultKind[]): Promise<readonly Fault
   const title = vscode.l10n.t('Faults to inject (select none for the default set)');
   const picked = await vscode.window.showQuickPick(items, { canPickMany: true, ignoreFocusOut: true, matchOnDescription: true, title });
   return picked && faultKinds.filter((kind) => picked.some(({ label }) => label === kind));
-}
-
-/** Asks for the form and the names of a new invariant, if the user wants one. Resolves to undefined if the user cancels. */
-async function completeExpectations(picked: readonly SearchItem[], states: readonly string[]): Promise<readonly string[] | undefined> {
-  const ready = picked.filter(({ origin }) => origin === 'expectation').map(({ label }) => label);
-  if (!picked.some(({ origin }) => origin === 'newExpectation')) return ready;
-  const forms = expectationForms.map((label) => ({ label, description: meaningOf(label) }));
-  const placeHolder = vscode.l10n.t('Select an example to adapt to your program');
-  const form = await vscode.window.showQuickPick(forms, { ignoreFocusOut: true, matchOnDescription: true, placeHolder });
-  const written = form && (await enterNames(form.label, states));
-  return written === undefined ? undefined : [...new Set([...ready, written])];
-}
-
-async function enterNames(form: string, states: readonly string[]): Promise<string | undefined> {
-  const [first] = parseTypedExpectation(form)!.fields;
-  const start = form.indexOf(first!);
-  const prompt = vscode.l10n.t('Replace the variables and values with those of your program.');
-  const text = await vscode.window.showInputBox({
-    value: form,
-    valueSelection: [start, start + first!.length],
-    prompt: states.length === 0 ? prompt : `${prompt} ${vscode.l10n.t('The recorded state variables are: {0}.', states.join(', '))}`,
-    ignoreFocusOut: true,
-    validateInput: (value) => (parseTypedExpectation(value) === null ? vscode.l10n.t('Keep the form "{0}".', form) : null),
-  });
-  return text === undefined ? undefined : parseTypedExpectation(text)!.name;
 }

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import { faultSearchReport } from '../../report/faultSearch.ts';
+import { checksResults, faultSearchReport } from '../../report/faultSearch.ts';
 import type { Line } from '../../report/reportLines.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -10,22 +10,27 @@ import { revealRun } from '../editor/moveTimeline.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import { moreRuns } from '../explore/exploration.ts';
 import { debugFailure, replayFailure } from '../explore/repeatFailure.ts';
-import { type Link, noteMissingTimeline, type ResultContent } from '../explore/resultPage.ts';
+import { type Link, noteMissingTimeline, outcomeLinks, type ResultContent } from '../explore/resultPage.ts';
 import type { SearchDependencies } from '../explore/resultView.ts';
 import { runCommand } from '../runCommand.ts';
+import { chooseSearchAgain } from './chooseSearch.ts';
 import type { ClusterResult, Search, ToldRun } from './clusterResult.ts';
 import { asExploration, replaySchedule } from './replaySchedule.ts';
 import { runParagraphs, sentenceParts } from './runStory.ts';
 import { searchFaults } from './searchFaults.ts';
 
 export async function searchAndShow(search: Search, dependencies: SearchDependencies): Promise<void> {
-  const { context, panel, timelines } = dependencies;
-  const result = await searchFaults(search, context);
+  const result = await searchFaults(search, dependencies.context);
   await showClusterResult(result, dependencies);
   const report = result?.search?.report;
   if (report?.kind !== 'noFailure' || report.isCanceled || report.file === null) return;
   // The run without faults shows what was searched.
-  const trace = (await replaySchedule(report.file, null, context))?.run?.trace;
+  await showReplay(report.file, dependencies);
+}
+
+/** Opens the timeline of a schedule, and keeps the page of the result. */
+async function showReplay(schedule: string, { context, panel, timelines }: SearchDependencies): Promise<void> {
+  const trace = (await replaySchedule(schedule, null, context))?.run?.trace;
   if (trace) await revealRun(vscode.Uri.file(trace), panel, timelines, false);
 }
 
@@ -49,12 +54,19 @@ function contentOf({ search, run }: ClusterResult, dependencies: SearchDependenc
     label: t('Try {0} More', formatCount(moreRuns)),
     follow: () => searchAndShow({ ...search, seed: search.seed + report.runs, runs: moreRuns }, dependencies),
   };
+  const choose = { label: t('Choose an Invariant…'), follow: () => searchWithOtherChecks(search, dependencies) };
+  const further = checksResults(report.tried!) ? [more, again] : [choose, more, again];
   return {
     paragraphs: noteMissingTimeline(faultSearchReport(report, report.tried!), report),
-    actions: run === null ? [more, again] : [...runActions(run, t('Compare with the Passing Run'), dependencies), again],
-    linksIn,
+    actions: run === null ? further : [...runActions(run, t('Compare with the Passing Run'), dependencies), again],
+    linksIn: (line) => (line.kind === 'outcome' ? outcomeLinks(line, report, (file) => showReplay(file, dependencies)) : linksIn(line)),
     output: report.kind === 'failure' ? report.failure.output : undefined,
   };
+}
+
+async function searchWithOtherChecks({ program }: Search, dependencies: SearchDependencies): Promise<void> {
+  const search = await chooseSearchAgain(dependencies, program);
+  if (search !== undefined) await searchAndShow(search, dependencies);
 }
 
 function runActions(run: ToldRun, compareLabel: string, dependencies: SearchDependencies): readonly Link[] {

@@ -12,10 +12,10 @@ import type { Overview } from '../../protocol/timelineSource.ts';
 import { type Choice, choose, isAmong, valuesOf } from '../choices.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { ChoiceChange } from '../fields/programChoices.ts';
-import { readRepeatedly } from '../findings/followFindings.ts';
 import type { Program } from '../program.ts';
 import { nameOfProgram } from '../runName.ts';
 import { withRealPaths } from '../settings.ts';
+import { readOnce } from './readOnce.ts';
 
 interface ChoiceItem extends vscode.QuickPickItem {
   readonly choice: Choice;
@@ -149,12 +149,5 @@ export function choicesOfRun(overview: Overview | null, chosen: readonly Choice[
 
 /** For a run in progress, as it is now. Resolves to null if the trace can't be read. */
 export function readOverview(traces: OpenedTraces, trace: vscode.Uri): Promise<Overview | null> {
-  return new Promise((resolve) => {
-    const { done, stop } = readRepeatedly(traces.acquire(trace), async (source) => {
-      await source.whenComplete();
-      resolve(await source.overview());
-      stop();
-    });
-    done.catch(() => resolve(null));
-  });
+  return readOnce(traces.acquire(trace), (source) => source.overview());
 }

@@ -60,6 +60,8 @@ export interface TriedFaults {
   readonly messages: readonly string[];
   readonly simulatedMs: number;
   readonly invariants: readonly string[];
+  /** Set if the run without faults has reported tests. */
+  readonly hasTests?: boolean;
   /** Why the verdict means less than it seems to. */
   readonly doubts: readonly TranslatableText[];
   /** What else would have been a failure. */
@@ -181,6 +183,8 @@ export type ExplorationReport = ExplorationVerdict & {
   readonly isComplete?: boolean;
   /** Only with `--all`, if it has stopped early: the absolute path of the file for `--continue`. */
   readonly state?: string | undefined;
+  /** Only with `--all`: the limit of `--for` or `--runs`, if that has stopped it early. */
+  readonly limit?: { readonly ms: number } | { readonly runs: number } | undefined;
   /** Only with `--faults`. */
   readonly tried?: TriedFaults;
 };

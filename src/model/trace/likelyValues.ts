@@ -1,4 +1,4 @@
-// A flag or a number that the next run could show, and the options that record it.
+// What a run suggests for the next one: flags and numbers to show, with the options that record them, and invariants to check.
 
 export interface LikelyValue {
   readonly option: 'message-fields' | 'node-state';
@@ -7,6 +7,13 @@ export interface LikelyValue {
   readonly isLikely: boolean;
   /** Set for a state that is shown without an option. It must be named once any other state is. */
   readonly isBand?: true;
+}
+
+export interface LikelyInvariant {
+  /** As `--expect` takes it. Its names come from a trace, so it may not be valid. */
+  readonly text: string;
+  /** Whether the run suggests it. That is true for at most one. */
+  readonly isLikely: boolean;
 }
 
 /** The arguments of `run`, as `--message-fields term --node-state role,term`. */

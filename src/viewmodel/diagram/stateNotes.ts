@@ -1,5 +1,6 @@
-// What the side pane says about states: their changes, and the values that the next run could show.
+// What the side pane says about states: their changes, the values that the next run could show, and the invariants that fit.
 
+import { findLikelyInvariants } from '../../analysis/nodes/likelyInvariants.ts';
 import { findLikelyValues } from '../../analysis/nodes/likelyValues.ts';
 import { pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import { sourceOfSpelled } from '../../analysis/nodes/parseState.ts';
@@ -33,7 +34,8 @@ export function stateNotesOf(trace: Trace, { graph, labels, rowOf }: Arrangement
       stateChanges.push({ point, timeNs: timeNs[point], node: graph.nodes[own].name, from: isFirst ? from : `${field} ${from}`, to });
     }
   }
-  return { stateChanges, stateChangeCount, likelyValues: findLikelyValues(trace) };
+  const likelyValues = findLikelyValues(trace);
+  return { stateChanges, stateChangeCount, likelyValues, likelyInvariants: findLikelyInvariants(graph, likelyValues) };
 }
 
 /** Each state that the source spells. Of chosen ones only the first, whose text is `first`: the others are often counters. */

@@ -165,21 +165,22 @@ function sightsIn({ vscode, folder, statusItems, trees, views, executed, context
     /** Waits for the tab of a trace whose path contains `name`, and returns its webview. Without a name, the panel counts too. */
     timeline: (name?: string) => until(() => findTab(name ?? '.ctrace')?.panel.webview ?? (name === undefined && panelView()?.webview)),
     panelView,
-    /** The page with the result of a search: its text, and a click on one of its links. */
+    /** The page with the result of a search: its text, its links and buttons, and a click on one of them. */
     result() {
       const { html, options } = views.get('traceConcurrency.result').webview;
+      const links = [...html.matchAll(/href="command:([\w.]+)\??(.*?)">(.*?)</g)];
+      function follow([, id, query]) {
+        expect(options.enableCommandUris).toContain(id);
+        return vscode.commands.executeCommand(id, ...JSON.parse(decodeURIComponent(query) || '[]'));
+      }
       return {
+        links: links.map((link) => ({ label: link[3], click: () => follow(link) })),
         text: html
           .replace(/<style>.*<\/style>/s, '')
           .replaceAll(/<.*?>/g, '')
           .replaceAll('&#34;', '"')
           .trim(),
-        click(label: string) {
-          const links = [...html.matchAll(/href="command:([\w.]+)\??(.*?)">(.*?)</g)];
-          const [, id, query] = links.find((link) => link[3].includes(label));
-          expect(options.enableCommandUris).toContain(id);
-          return vscode.commands.executeCommand(id, ...JSON.parse(decodeURIComponent(query) || '[]'));
-        },
+        click: (label: string) => follow(links.find((link) => link[3].includes(label))),
       };
     },
     status: () => [...statusItems].map(({ text }) => text),

@@ -96,7 +96,17 @@ it('a sentence links its time and its lines, and its names are no HTML', () => {
 
 it('a pass is green only without a doubt', () => {
   const pagesWith = (doubts: readonly ReturnType<typeof translatableText>[]) => {
-    const tried = { nodes: [], faults: {}, messages: [], simulatedMs: 1, invariants: [], failOn: [], refused: [], sharedFiles: [], doubts };
+    const tried = {
+      nodes: [],
+      faults: {},
+      messages: [],
+      simulatedMs: 1,
+      invariants: ['one'],
+      failOn: [],
+      refused: [],
+      sharedFiles: [],
+      doubts,
+    };
     const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false, tried: { ...tried, cutOffAfterMs: null } };
     const run = { schedule: 's', trace: null, other: null, hasFailed: false, sentences: [], doubts };
     return [runParagraphs(run), faultSearchReport(report, report.tried)].map((paragraphs) => renderResult(paragraphs));
@@ -104,6 +114,18 @@ it('a pass is green only without a doubt', () => {
   for (const page of pagesWith([])) expect(page).toContain('class="good"');
   for (const page of pagesWith([translatableText('{0} was always {1}.', 'leader', 'null')]))
     expect([page.includes('class="good"'), page]).toEqual([false, expect.stringContaining('leader was always null.')]);
+});
+
+it.each([
+  [{}, false],
+  [{ invariants: ['one leader'] }, true],
+  [{ hasTests: true }, true],
+])('a search for faults that has checked %j is green: %s. Otherwise it first says what it looked for', (checks, isGreen) => {
+  const lists = { nodes: [], messages: [], invariants: [], failOn: [], refused: [], doubts: [] };
+  const tried = { ...lists, faults: {}, simulatedMs: 1, cutOffAfterMs: null, ...checks };
+  const paragraphs = faultSearchReport({ kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false }, tried);
+  expect(renderResult(paragraphs).includes('class="good"')).toBe(isGreen);
+  expect(paragraphs[0][0].text).toMatch(isGreen ? /^No failure/ : /^The search looked only for crashes and hangs/);
 });
 
 it('a canceled search without a failure says what it has tried', () => {

@@ -33,8 +33,9 @@ import { reportSeenOutcomes } from '../reportOutcomes.ts';
 import { requireTests } from '../requireTests.ts';
 import { Saving } from '../saving.ts';
 import { type ExploreRequest, jobsOf, startClock } from '../session.ts';
+import { followBand, UnreadFieldError } from './followBands.ts';
 import type { Checks } from './options.ts';
-import { defaultLimitMs, Session } from './session.ts';
+import { defaultLimitMs, Session, type SessionRequest } from './session.ts';
 
 export interface BreakRequest extends ExploreRequest {
   readonly kinds: readonly FaultKind[];
@@ -47,12 +48,29 @@ export interface BreakRequest extends ExploreRequest {
 const keptOutput = 8000;
 
 /** If it is canceled, returns what is known by then. @throws HostError, UsageError, NotSimulatedError */
-export async function breakCluster(request: BreakRequest, installation: Installation): Promise<ExplorationReport> {
-  const startMs = performance.now();
+export async function breakCluster(
+  request: BreakRequest,
+  installation: Installation,
+  startMs: number = performance.now(),
+): Promise<ExplorationReport> {
+  try {
+    return await searchCluster(request, installation, startMs);
+  } catch (error) {
+    if (!(error instanceof UnreadFieldError)) throw error;
+    const checks = await unlessCanceled(followBand(sessionRequestOf(request, installation), request.rules, error.field), request.signal);
+    if (checks === null) throw error;
+    return breakCluster({ ...request, checks }, installation, startMs);
+  }
+}
+
+function sessionRequestOf(request: BreakRequest, { preload, scheduler }: Installation): SessionRequest {
+  return { ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs };
+}
+
+async function searchCluster(request: BreakRequest, installation: Installation, startMs: number): Promise<ExplorationReport> {
   const path = prepareOutputPath('schedule', request.cwd, request.out, 'cluster');
   const saving = new Saving();
-  const { preload, scheduler } = installation;
-  const session = await Session.following({ ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs }, request.rules);
+  const session = await Session.following(sessionRequestOf(request, installation), request.rules);
   try {
     const search = new FaultSearch({
       ...request,
@@ -117,8 +135,10 @@ async function checkBaseline(baseline: ClusterRun, session: Session, rules: RunR
   if (failure === null && [...outputs.values()].some(hasReportOfTests)) await requireTestsIn(baseline, session, rules);
   // A run that has ended early may not have reached the assignment.
   if (failure !== null && failure.isFinal !== true) return;
-  const [unread] = request.checks.expectations.flatMap((text) => unreadFields(parseExpectation(text)!, values));
-  if (unread !== undefined) throw new NotSimulatedError(`--expect: ${translateText(unread)}`);
+  for (const field of request.checks.expectations.flatMap((text) => parseExpectation(text)!.fields)) {
+    const [unread] = unreadFields({ fields: [field] }, values);
+    if (unread !== undefined) throw new UnreadFieldError(`--expect: ${translateText(unread)}`, field);
+  }
   if (invariants.length > 0 && values.size === 0)
     throw new NotSimulatedError('--invariants: no node has a state. Name its variables with --node-state');
 }
@@ -230,6 +250,7 @@ function describeSearch(
     invariants: rules.failOn.includes('invariant')
       ? invariants.map(({ name }) => name).filter((name) => failing !== undefined || !unknownReads.has(name))
       : [],
+    ...([...(baseline?.outputs.values() ?? [])].some(hasReportOfTests) && { hasTests: true }),
     failOn: rules.failOn.filter((kind) => kind !== 'invariant' && (kind !== 'hang' || rules.isEnding)),
     cutOffAfterMs: rules.isEnding ? null : rules.durationMs,
     refused: baseline?.strangers.map(({ address }) => formatAddress(address)) ?? [],

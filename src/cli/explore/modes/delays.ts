@@ -30,6 +30,8 @@ Other searches (add --help for their options)
 Options (must come before the program)
   --runs N       Try at most N schedules. Default: 100, or no limit with --for
   --for 30s      Start no further schedule after this time
+  --all-if-small Search as --all does if the first run shows a small program.
+                 --runs then does not apply
   --seed S       Start with this seed, to try other schedules. Default: 0
   --jobs N       Run N schedules at a time. Use 1 if the runs share a port.
                  Default: the number of CPUs, at most 8. With --reset or a real
@@ -67,9 +69,9 @@ ran, and 130 if you cancel the search.
 
 export const delaysMode: Subcommand = {
   help,
-  options: { ...searchOptions, reset: 'value' },
+  options: { ...searchOptions, reset: 'value', 'all-if-small': 'flag' },
   async run(parsed, installation) {
-    const request = readSearch(parsed);
+    const request = { ...readSearch(parsed), prefersAllOrders: parsed.flags.has('all-if-small') };
     const failsOnDoubt = readFailsOnDoubt(parsed);
     const signal = await watchCancelation();
     await printSearch(parsed, failsOnDoubt, (listeners) => exploreCommand({ ...request, ...listeners, signal }, installation));
