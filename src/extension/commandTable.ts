@@ -227,7 +227,6 @@ export const commandTable = {
   openInBrowser: command<[run?: Run]>({
     title: 'Open in Browser',
     icon: 'globe',
-    palette: all(inTimeline, '!remoteName'),
     menus: [
       editorTitle('navigation', inTimeline, '!remoteName'),
       explorerMenu('4_run@81', traceFile, '!remoteName'),

@@ -19,7 +19,7 @@ it('only src/ownFiles deletes files', () => {
     findWays(readFileSync(join(src, file), 'utf8')).map((way) => `${file.replaceAll('\\', '/')} ${way}`),
   );
   // The editor moves a run to the trash after it has asked `isOwn`, and the addon can't call JavaScript while its thread is blocked.
-  expect(found).toEqual(['extension/runs/runCommands.ts fs.delete(', 'native/watchdog.c uv_fs_unlink(']);
+  expect(found).toEqual(['extension/runs/deleteRuns.ts fs.delete(', 'native/watchdog.c uv_fs_unlink(']);
 });
 
 it.each([
