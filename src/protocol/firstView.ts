@@ -13,22 +13,25 @@ export interface RunTraits {
   readonly isFindingInMessages?: boolean | undefined;
   /** Whether it has requests from outside, or tests. */
   readonly hasActivities?: boolean | undefined;
-  readonly isRunning?: boolean | undefined;
+  /** Whether the view shows a running program, or has done so until its end. */
+  readonly isLive?: boolean | undefined;
   /** Whether its nodes exchange messages. */
   readonly opensInMessages?: boolean | undefined;
   readonly isSmall?: boolean | undefined;
+  /** Whether it sends work to a pool of threads or processes. Steps would not show how busy they are. */
+  readonly hasPool?: boolean | undefined;
   /** See {@link areAboutTime}. */
   readonly isAboutTime?: boolean | undefined;
 }
 
 export function firstViewOf(run: RunTraits): FirstView {
-  // The picture of a finding would hide the requests and tests that are still to come.
-  const expectsActivities = run.isRunning && run.hasActivities;
-  if (run.hasFinding && !expectsActivities) return run.isFindingInMessages ? 'messages' : 'finding';
+  // The picture of a finding would take away the requests and tests that the user is watching.
+  const showsActivities = run.isLive && run.hasActivities;
+  if (run.hasFinding && !showsActivities) return run.isFindingInMessages ? 'messages' : 'finding';
   if (run.hasActivities) return 'activities';
   if (run.opensInMessages) return 'messages';
   if (!run.isSmall) return 'overview';
-  return run.isAboutTime ? 'time' : 'steps';
+  return run.isAboutTime || run.hasPool ? 'time' : 'steps';
 }
 
 /** Whether there are findings, and all of them say where time was lost. */

@@ -2,6 +2,7 @@
 
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
+import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.ts';
 import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { ServedKind } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
@@ -10,6 +11,7 @@ import type { OffCpu, Timed } from '../model/trace/offCpu.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { LeftList } from './leftList.ts';
+import type { Workload } from './workload.ts';
 
 export interface RangeStory {
   /** The most important ones that have evidence in the range. */
@@ -29,11 +31,18 @@ export interface ServedCount {
   readonly failed: number;
 }
 
+export interface OpenCount {
+  readonly kind: ServedKind | 'test';
+  readonly count: number;
+}
+
 /** What has ended so far. */
 export interface Tally {
   readonly tests: number;
   /** Only the kinds that the run has. */
   readonly served: readonly ServedCount[];
+  /** Those that have not ended; absent if there are none. */
+  readonly open?: readonly OpenCount[];
   /** Of the last failed request, job or handler that has a record: `GET /cart · HTTP 500`. */
   readonly lastFailure?: string;
   /** False if the trace has gaps, in which others may have ended. */
@@ -48,8 +57,12 @@ export interface RunStory extends RangeStory {
   readonly headline: string;
   /** Set if the headline only says how long the run took, and why. */
   readonly isAboutDuration?: true;
-  /** The findings of the starts that a watcher has replaced. Absent if there are none. */
-  readonly earlierStarts?: FindingList;
+  /** Only of a server, a pool or a pipeline of streams. `hues`: by thread. */
+  readonly workload?: Workload & { readonly hues: readonly number[] };
+  /** Only of a server, for comparing its findings with those of an earlier run. */
+  readonly exercised?: readonly ExercisedFunction[];
+  /** The findings of the starts that a watcher has replaced, and how many of them the latest start shows to be gone. Absent if there are none. */
+  readonly earlierStarts?: FindingList & { readonly goneCount: number };
   readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;
   /** The sentence to show if there are no findings. */
   readonly noFindings: string;
@@ -87,7 +100,7 @@ export interface Route {
   readonly medianNs: Nanoseconds | null;
   readonly slowestNs: Nanoseconds;
   readonly slowest: SpanIndex;
-  /** What took the most time on the critical paths of some of them, and its part of their time. Null if no path is known. */
+  /** What took the most time in all of them, and its part of their total time. Null if that is unknown. */
   readonly largest: {
     readonly action: Action;
     readonly share: number;

@@ -8,7 +8,7 @@ import { activityCode, servedKinds, spanCode } from '../model/codes.ts';
 import { handoffKinds } from '../model/kinds/handoffKinds.ts';
 import type { SpanTable, Trace } from '../model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../model/vocabulary.ts';
-import type { ServedCount } from '../protocol/runStory.ts';
+import type { OpenCount, ServedCount } from '../protocol/runStory.ts';
 import { countOfKind, countOfKinds } from '../text/countOfKind.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
@@ -34,6 +34,16 @@ const countRecorded = oncePerTrace((spans: SpanTable): readonly ServedCount[] =>
     if (hasFailed) own.failed++;
   }
   return [...counts.values()];
+});
+
+/** The requests, jobs, handlers and tests that have a lane, and have not ended. Only the kinds that the run has. */
+export const countOpen: (spans: SpanTable) => readonly OpenCount[] = oncePerTrace((spans: SpanTable) => {
+  const counts = new Map((['test', ...servedKinds] as const).map((kind) => [spanCode[kind], { kind, count: 0 }]));
+  for (let span = 0; span < spans.count; span++) {
+    const own = counts.get(spans.kind[span]);
+    if (own !== undefined && spans.outcome[span] === activityCode.unfinished) own.count++;
+  }
+  return [...counts.values()].filter(({ count }) => count > 0);
 });
 
 /** `3 of 12 jobs failed`, for the first kind of which more than `minShare` failed; otherwise null. */

@@ -31,9 +31,7 @@ export function describeCauseOfShortage(trace: Trace): string {
   const cores = formatCount(Math.ceil(cpus));
   if (cause === 'host') return t('the host of its virtual machine was busy');
   if (cause === 'quota') return t('the CPU quota of its container ({0}) was used up', String(Number(cpus.toFixed(2))));
-  if (threads <= cpus)
-    return cause === 'machine' ? t('the machine was busy') : t('its threads needed more CPUs, and had to share {0}', cores);
-  return cause === 'machine'
-    ? t('{0} threads needed more CPUs, and had to share {1} with other programs', formatCount(threads), cores)
-    : t('{0} threads needed more CPUs, and had to share {1}', formatCount(threads), cores);
+  // `threads` includes those of V8 and libuv, so it would contradict the number of threads in the header.
+  if (cause === 'threads') return t('its threads needed more CPUs, and had to share {0}', cores);
+  return threads <= cpus ? t('the machine was busy') : t('its threads needed more CPUs, and had to share {0} with other programs', cores);
 }

@@ -1,6 +1,7 @@
 // The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
 import { cpuShortageOf } from '../analysis/account/cpuShortage.ts';
+import { servesClients } from '../analysis/activities/servers.ts';
 import { withInputsOnPath } from '../analysis/calls/callInputs.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Occasion } from '../analysis/findings/rule.ts';
@@ -9,23 +10,25 @@ import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
 import { threadOfLastRun } from '../analysis/path/criticalPath.ts';
-import { isIdleServer } from '../analysis/path/endsArbitrarily.ts';
+import { isIdleServer, isServer } from '../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../analysis/path/pathParts.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { verdictOf } from '../analysis/simulation.ts';
 import { servedKinds } from '../model/codes.ts';
 import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
 import { isSimulated } from '../model/stored/machine.ts';
+import { sumOf } from '../model/sumOf.ts';
 import { runLengthOf, runOf, threadOfEnding } from '../model/trace/runs.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
 import type { ActionTotal } from '../protocol/runStory.ts';
 import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
+import { describeProgress } from '../text/describeProgress.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
-import { countActivities, countRequests, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
+import { countActivities, countOpen, countRequests, countServed, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
 import { describeCpuShortage } from './cpuShortage.ts';
 import { endingOf } from './ending.ts';
 import { mayNeedInclude } from './extent.ts';
@@ -65,7 +68,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   if (isSimulated(trace.header)) return [describeSimulation(trace), describeMessages(trace) ?? []].flat().join(': ');
   if (trigger !== undefined && trigger.kind !== 'exit') return describeTrigger(trigger);
   if (trigger !== undefined && findings.length === 0) return `${describeTrigger(trigger)}: ${describeEnd(trace)}`;
-  if (ended === null && excerpt === null) return describeProgress(trace);
+  if (ended === null && excerpt === null) return describeRunSoFar(trace);
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
   // The critical path is that of one run.
   const last = threadOfLastRun(trace);
@@ -77,7 +80,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   }
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
-  const requests = wasInterrupted(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
+  const requests = wasInterrupted(trace) || isServer(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
   const shortage = describeCpuShortage(trace, parts);
   // A wrong result matters more than where the time went. A busy machine is no fact about the program, but too many threads are.
   return (
@@ -141,13 +144,12 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
 }
 
 /** Has no duration, which would be outdated until the next analysis. */
-function describeProgress(trace: Trace): string {
+function describeRunSoFar(trace: Trace): string {
   const tests = countActivities(trace, 'test', ['succeeded', 'failed']);
-  const work = tests > 0 ? translateCount(tests, 'test', 'tests') : countRequests(trace);
   const failed = describeFailedRequests(trace, minFailedShare);
   if (tests === 0 && failed !== null) return failed;
-  if (work === null) return t('The run so far');
-  return describeCountedTime(trace, tests > 0 ? ['test'] : servedKinds) === null ? t('{0} so far', work) : t('At least {0} so far', work);
+  const isComplete = describeCountedTime(trace, tests > 0 ? ['test'] : servedKinds) === null;
+  return describeProgress({ tests, served: countServed(trace), open: countOpen(trace.spans) }, isComplete) ?? t('The run so far');
 }
 
 /** The critical path of a server or a hang leads to an arbitrary moment. */
@@ -164,7 +166,7 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
 
 /** Null unless the run is about its messages. Counts those that the Messages view shows at first. */
 function describeMessages(trace: Trace): string | null {
-  if (!isAboutMessages(trace)) return null;
+  if (!isAboutMessages(trace) || servesClients(trace)) return null;
   const { messages, names } = graphOf(trace);
   const nodes = new Set<number>();
   let [count, lost] = [0, 0];
@@ -187,7 +189,10 @@ function describeRequests(trace: Trace): string | null {
 
 function describeHandled(trace: Trace, requests: string): string {
   const counted = describeCountedTime(trace, servedKinds);
-  if (counted === null) return t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
+  const open = sumOf(countOpen(trace.spans), ({ count }) => count);
+  const duration = formatDuration(trace.header.durationNs);
+  if (counted === null && open > 0) return t('Handled {0} in {1}, and left {2} unfinished', requests, duration, formatCount(open));
+  if (counted === null) return t('Handled {0} in {1}', requests, duration);
   return counted.isExact
     ? t('Handled {0} in the {1} that were recorded', requests, counted.time)
     : t('Handled at least {0} in {1}', requests, counted.time);

@@ -107,3 +107,8 @@ export function formatTick(ns: Nanoseconds, stepNs: Nanoseconds, largestNs: Nano
   if (rest > 0 || decimals > 0) parts.push(`${fixed(rest / size, decimals)} ${name}`);
   return parts.join(' ');
 }
+
+/** `38%`, or `≥ 38%` for a lower bound. */
+export function formatShare({ share, isLowerBound }: { readonly share: number; readonly isLowerBound?: boolean }): string {
+  return `${isLowerBound ? '≥ ' : ''}${formatPercent(share)}`;
+}

@@ -1,9 +1,9 @@
 // Finds the traits of a run from which its first view follows, and the searches that fit it.
 
+import { servesClients } from '../analysis/activities/servers.ts';
 import { hasSerialWrites } from '../analysis/databases/races/serialWrites.ts';
 import { openingOf } from '../analysis/declared.ts';
 import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
-import { doPeersOutnumberClients } from '../analysis/nodes/peerRequests.ts';
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { handoffKinds } from '../model/kinds/handoffKinds.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -14,8 +14,7 @@ type Traits = Pick<Overview, 'hasActivities' | 'opensInMessages' | 'hasSerialWri
 
 /** O(spans + messages + commands). A program that has declared its view gets that one. */
 export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
-  const servesClients = hasRequestsFromOutside(trace) && !doPeersOutnumberClients(trace);
-  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || servesClients || isWorker(trace));
+  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || servesClients(trace) || isWorker(trace));
   const hasRequests = countActivities(trace.spans).request > 0;
   return {
     ...(hasActivities && { hasActivities }),
@@ -28,19 +27,4 @@ export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
 function isWorker(trace: Trace): boolean {
   const counts = countActivities(trace.spans);
   return counts.job > 0 || (handoffKinds.some((kind) => counts[kind] > 0) && !opensInMessages(trace));
-}
-
-/** Whether a client that is not traced has sent one. A trace of another tool does not tell. */
-function hasRequestsFromOutside({ header, spans, messages }: Trace): boolean {
-  const { request, outgoing } = countActivities(spans);
-  if (request === 0 || header.imported !== undefined) return false;
-  let hasTracedClient = outgoing > 0;
-  for (let message = 0; message < messages.count; message++) {
-    const isReceivedRequest = messages.route[message] !== 0 && messages.status[message] === 0 && messages.receive[message] >= 0;
-    if (!isReceivedRequest) continue;
-    if (messages.send[message] < 0) return true;
-    hasTracedClient = true;
-  }
-  // Level watch leaves out messages.
-  return !hasTracedClient;
 }

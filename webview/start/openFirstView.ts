@@ -23,6 +23,8 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
   const { store } = context;
   // A live view is opened again from its file when the run ends.
   const wasWatching = saved === null || (saved.following && saved.selection === null);
+  // At their end, tests make way for the first failure. Requests stay.
+  const wasLive = Boolean(live.updates) || saved?.following === true;
   const chosen = inheritedView(parts);
   if (saved === null) showChosenRows(context, chosen);
   // The picture of a finding is made of lanes.
@@ -45,7 +47,7 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
       isFindingInMessages,
       isSmall: store.get().swimLanes !== null,
       isAboutTime: areAboutTime(findings),
-      isRunning: live.updates?.state.live,
+      isLive: live.updates?.state.live || (wasLive && !trace.overview.activities?.test),
     });
     if (view === 'messages' && store.get().selection === null) views.showUnlessChosen();
     if (view === 'time') showTimeAxis(context);

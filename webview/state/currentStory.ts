@@ -6,6 +6,7 @@
 
 import type { RunStory, Tally } from '../../src/protocol/runStory.ts';
 import { countOfKind, countOfKinds } from '../../src/text/countOfKind.ts';
+import { describeProgress } from '../../src/text/describeProgress.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Store, ViewState } from './viewState.ts';
 
@@ -17,22 +18,26 @@ export function showTally(store: Store<ViewState>, tally: Tally | undefined): vo
 /** Its findings stay, but an old story gives no count and no all-clear. */
 export function currentStory({ story, isStoryOutdated, tally }: Pick<ViewState, 'story' | 'isStoryOutdated' | 'tally'>): RunStory | null {
   if (story === null) return null;
-  const { isAboutDuration: _, ...rest } = story;
+  const { isAboutDuration: _, workload: _sums, ...rest } = story;
   if (isStoryOutdated) return { ...rest, tally, headline: t('Analyzing the trace'), noFindings: '', isAllClear: false };
   if (story.isFinal || tally === undefined) return story;
   const isOld = tally.isBehind === true || totalOf(tally) > totalOf(story.tally);
-  if (!isOld) return story;
-  const checked =
-    story.tally === undefined ? t('Analyzing the trace') : t('The search for problems covered only {0}', countOf(story.tally));
   const isComplete = tally.isExact && !tally.isBehind;
-  const progress = isComplete ? t('{0} so far', countOf(tally)) : t('At least {0} so far', countOf(tally));
   // The headline of a finding, such as a hang, is no count.
-  const headline = story.findings.some(({ severity }) => severity === 'error') ? story.headline : progress;
+  const hasError = story.findings.some(({ severity }) => severity === 'error');
+  const headline = hasError ? story.headline : (describeProgress(tally, isComplete) ?? story.headline);
+  if (!isOld) return openOf(tally) === openOf(story.tally) ? story : { ...story, headline };
+  const checked =
+    totalOf(story.tally) === 0 ? t('Analyzing the trace') : t('The search for problems covered only {0}', countOf(story.tally!));
   return { ...rest, tally, headline, noFindings: checked, isAllClear: false };
 }
 
 function totalOf(tally: Tally | undefined): number {
   return tally === undefined ? 0 : tally.served.reduce((sum, { count }) => sum + count, tally.tests);
+}
+
+function openOf(tally: Tally | undefined): number {
+  return (tally?.open ?? []).reduce((sum, { count }) => sum + count, 0);
 }
 
 function countOf({ tests, served }: Tally): string {

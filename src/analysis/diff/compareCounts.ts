@@ -1,13 +1,14 @@
 // Reports what happened in only one run, or more often in one.
 
-import { translatableText } from '../../model/texts/translatableText.ts';
-import { describeRunStep, placeOfRunStep } from './describeStep.ts';
+import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
+import { describeRunStep, nameOfRunSteps, placeOfRunStep } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type Run, type RunStep } from './step.ts';
 
 /** Reports only the first of the additional steps that follow from each other. @param reported - the steps of other differences */
 export function compareCounts(a: Run, b: Run, reported: ReadonlySet<RunStep>): readonly Divergence[] {
-  const counts = { A: countLabels(a), B: countLabels(b) };
-  const countsOf = ({ label }: RunStep): readonly number[] => [counts.A.get(label) ?? 0, counts.B.get(label) ?? 0];
+  const byLabel = [a, b].map(happenedByLabel);
+  const alike = ({ label }: RunStep): readonly (readonly RunStep[])[] => byLabel.map((ofRun) => ofRun.get(label) ?? []);
+  const countsOf = (step: RunStep): readonly number[] => alike(step).map(({ length }) => length);
   // Equal totals mean that the work was only distributed differently, as in a pool.
   const isAdditional = (step: RunStep): boolean => {
     if (!step.hasHappened || happenedInBoth(step)) return false;
@@ -23,24 +24,24 @@ export function compareCounts(a: Run, b: Run, reported: ReadonlySet<RunStep>): r
       step.kind === 'callback' && step.effect !== null && isAdditional(step.effect) && !reported.has(step) ? step.effect : step,
     )
     .filter((step) => !reported.has(step));
-  return groupByLabel(steps).map(([step]) => describeCount(step, countsOf(step)));
+  return groupByLabel(steps).map(([step]) => describeCount(step, countsOf(step), nameOfRunSteps([step, ...alike(step).flat()])));
 }
 
-function countLabels({ steps }: Run): ReadonlyMap<number, number> {
-  const counts = new Map<number, number>();
-  for (const { label, hasHappened } of steps.all()) if (hasHappened) counts.set(label, (counts.get(label) ?? 0) + 1);
-  return counts;
+function happenedByLabel({ steps }: Run): ReadonlyMap<number, readonly RunStep[]> {
+  const happened = steps.all().filter(({ hasHappened }) => hasHappened);
+  return Map.groupBy(happened, ({ label }) => label);
 }
 
-function describeCount(step: RunStep, [inA, inB]: readonly number[]): Divergence {
+function describeCount(step: RunStep, [inA, inB]: readonly number[], name: TextValue): Divergence {
+  const clause = describeRunStep(step, name);
   const isInBoth = inA > 0 && inB > 0;
   // Without a twin, the last common step shows where the other run went another way.
   const other = step.twin ?? step.cause?.twin ?? null;
   return {
     kind: 'count',
     message: isInBoth
-      ? translatableText('The runs differ in how often {0}: {1} in A, {2} in B.', describeRunStep(step), { count: inA }, { count: inB })
-      : translatableText('Only in {0}: {1}.', step.run.name, describeRunStep(step)),
+      ? translatableText('The runs differ in how often {0}: {1} in A, {2} in B.', clause, { count: inA }, { count: inB })
+      : translatableText('Only in {0}: {1}.', step.run.name, clause),
     count: isInBoth ? 1 : inA + inB,
     places: other === null ? [placeOfRunStep(step)] : [placeOfRunStep(step), placeOfRunStep(other)],
     steps: [step],

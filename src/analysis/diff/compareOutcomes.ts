@@ -1,12 +1,12 @@
 // Reports calls that threw in only one run, HTTP responses with another status, and races with another winner.
 
 import { testCalls } from '../../model/testRunners.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import { aggregateModes, outcomes } from '../../model/vocabulary.ts';
 import { statusOfEvent } from '../activities/statusOfEvent.ts';
-import { describeRunStep, lineOf, nameOfRunStep, placeOfRunStep } from './describeStep.ts';
+import { describeRunStep, lineOf, nameOfRunStep, nameOfRunSteps, placeOfRunStep } from './describeStep.ts';
 import { type Divergence, groupByLabel, happenedInBoth, type MatchedStep, type Run, type RunStep } from './step.ts';
 
 /** The error of a test's own function is already a finding. That of a hook is not. */
@@ -52,10 +52,11 @@ function compareStatuses(a: Run): readonly Divergence[] {
     .filter((step) => step.kind === 'response' && statusOf(step) !== statusOf(step.twin));
   return groupByLabel(changed).map((alike) => {
     const steps = [alike[0], alike[0].twin];
-    const describe = (step: RunStep): TranslatableText => translatableText('{0} got status {1}', step.name, statusOf(step));
+    const describe = (step: RunStep, name: TextValue = step.name): TranslatableText =>
+      translatableText('{0} got status {1}', name, statusOf(step));
     return {
       kind: 'outcome',
-      message: translatableText('In A, {0}. In B, {1} instead.', ...steps.map(describe)),
+      message: translatableText('In A, {0}. In B, {1} instead.', ...steps.map((step) => describe(step, nameOfRunSteps(alike)))),
       count: alike.length,
       places: steps.map((step) => placeOfRunStep(step.effect ?? step, describe(step))),
       steps,

@@ -35,16 +35,16 @@ function isSignificant(steps: readonly MatchedStep[], growthNs: Nanoseconds): bo
 function describeWaits(steps: readonly MatchedStep[]): Difference {
   const worst = steps.reduce((most, step) => (growthOf(step) > growthOf(most) ? step : most));
   const describe = (step: RunStep, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOfRunStep(step), { ns }, lineOf(step));
+  const ns = sumOf(steps, durationOf);
   const before = { ns: sumOf(steps, ({ twin }) => durationOf(twin)) };
+  const count = { count: steps.length };
+  const sum = translatableText('{0} waited {1} times at {2}, for {3} in total', nameOfRunStep(worst), count, lineOf(worst), { ns });
   return {
     kind: 'wait',
-    message: translatableText(
-      'In {0}, {1}. In {2}, it waited {3}.',
-      worst.run.name,
-      describe(worst, sumOf(steps, durationOf)),
-      worst.twin.run.name,
-      before,
-    ),
+    message:
+      steps.length === 1
+        ? translatableText('In {0}, {1}. In {2}, it waited {3}.', worst.run.name, describe(worst, ns), worst.twin.run.name, before)
+        : translatableText('In {0}, {1}. In {2}, it waited {3} in total.', worst.run.name, sum, worst.twin.run.name, before),
     count: steps.length,
     places: [worst, worst.twin].map((step) => placeOfRunStep(step, describe(step, durationOf(step)))),
   };

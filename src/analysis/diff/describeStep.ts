@@ -32,6 +32,14 @@ export function nameOfRunStep({ kind, name }: RunStep): TextValue {
   return kind === 'output' ? name : functionName(name.replace(/, async …\)$/, ')'));
 }
 
+/** For steps with one label. Requests share a label if their paths differ only in numbers. */
+export function nameOfRunSteps(steps: readonly RunStep[]): TextValue {
+  const isHttp = steps[0].kind === 'request' || steps[0].kind === 'response';
+  const [first, second, third] = new Set(steps.map(({ name }) => name));
+  if (!isHttp || second === undefined) return nameOfRunStep(steps[0]);
+  return third === undefined ? translatableText('{0} or {1}', first, second) : translatableText('{0} or a similar one', first);
+}
+
 /** `store.ts:12`; empty if unknown. */
 export function lineOf({ run, source }: RunStep): string {
   const location = sourceLocation(run.trace, source);

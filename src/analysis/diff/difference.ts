@@ -23,12 +23,17 @@ export interface Difference {
   readonly kind: 'output' | 'order' | 'race' | 'outcome' | 'count' | 'finding' | 'wait';
   /** One or two sentences, which include the source lines. */
   readonly message: TranslatableText;
-  /** Number of occurrences. The message and the places describe one of them. */
+  /** Number of occurrences. The places describe one of them, and so does the message of most kinds. */
   readonly count: number;
   /** At least one. */
   readonly places: readonly Place[];
   /** Of the kind `output`: the line of each run, or null. */
   readonly lines?: Readonly<Record<RunName, string | null>>;
+}
+
+/** The message of these kinds is about all occurrences, so a factor beside it would count them twice. */
+export function hasCountInMessage(kind: Difference['kind']): boolean {
+  return kind === 'wait' || kind === 'finding';
 }
 
 /** Where one of the runs shows a difference. */

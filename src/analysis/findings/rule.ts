@@ -36,6 +36,11 @@ export interface Rule {
   readonly isAboutResult?: true;
   /** Set if its findings say where time was lost. Steps do not show durations, so the timeline then opens on the time axis. */
   readonly isAboutTime?: true;
+  /**
+   * What must happen to the function of a finding before its absence shows that it is gone, in a run that has not ended by itself.
+   * Without it, such a run never shows that.
+   */
+  readonly recursWith?: Recurrence;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }
@@ -49,6 +54,9 @@ export interface Rule {
  * - `result`: if the run has ended well without tests, and the finding is at least a warning.
  */
 export type Occasion = 'abort' | 'hang' | 'stop' | 'wait' | 'result';
+
+/** `call`: a call of the function has returned. `overlap`: two calls have, which were concurrent. */
+export type Recurrence = 'call' | 'overlap';
 
 /** A finding as its rule returns it. */
 export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {

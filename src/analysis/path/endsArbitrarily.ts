@@ -6,7 +6,8 @@ import { localMatchings, transportTraits } from '../../model/kinds/transports.ts
 import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { transports } from '../../model/vocabulary.ts';
-import { hasTests } from '../activities/tests.ts';
+import { servesClients, worksAfterRequests } from '../activities/servers.ts';
+import { hasTests, testsOf } from '../activities/tests.ts';
 import { hasOnlySamples } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
 import { threadOfLastRun } from './criticalPath.ts';
@@ -25,9 +26,16 @@ export function endsArbitrarily(trace: Trace): boolean {
   if (trigger !== undefined || excerpt !== null) return hasRequests();
   if (hasOnlySamples(trace) && hasRequests()) return true;
   if (header.isRunning && hasListeningThread(trace)) return !hasTests(trace, thread);
-  const isCutShort = ended !== null && ended.code !== 0;
-  if (!isCutShort || hasTests(trace, thread)) return false;
+  if (hasTests(trace, thread)) return false;
+  if (servesClients(trace) && !worksAfterRequests(trace)) return true;
+  if (ended === null || ended.code === 0) return false;
   return [...messages.serverPort].some((port) => port > 0) || isIdleServer(trace, header);
+}
+
+/** Whether the run is explained by the sums of its requests, jobs or handlers, if it has any. O(spans + messages). */
+export function isServer(trace: Trace): boolean {
+  const { ended } = trace.header;
+  return testsOf(trace).length === 0 && (endsArbitrarily(trace) || (ended !== null && isStop(ended)));
 }
 
 /** Whether the program was waiting for its first request when it was stopped. */

@@ -11,13 +11,13 @@ import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
 import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
-import { criticalPath } from '../../analysis/path/criticalPath.ts';
-import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
-import { mayExplainRun } from '../../analysis/path/mayExplainRun.ts';
-import { condensePath, type PathPart, totalTime } from '../../analysis/path/pathParts.ts';
+import { isServer } from '../../analysis/path/endsArbitrarily.ts';
+import { type PathPart, totalTime } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
+import { withoutPauses } from '../../analysis/pausable.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
+import { timeOfRequests } from '../../analysis/workload/requestTime.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
@@ -27,6 +27,7 @@ import { machineNameOf, runStartOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import type { Workload } from '../../protocol/workload.ts';
 import { describeCpuShortage } from '../../report/cpuShortage.ts';
 import { describeExtent, type Extent, extentOf } from '../../report/extent.ts';
 import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
@@ -34,13 +35,14 @@ import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts
 import { describeOutcome } from '../../report/outcome.ts';
 import { tellSimulation } from '../../report/simulatedRun.ts';
 import { describeValues } from '../../report/valueTexts.ts';
+import { describeWorkload } from '../../report/workload.ts';
 import { withOffCpu } from '../../text/describeOffCpu.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
-import { detailOfStep } from './detailOfStep.ts';
+import { explainDuration } from './explainDuration.ts';
 import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
 import { type FailingSeverity, type Verdict, verdictOf } from './verdict.ts';
 
@@ -63,6 +65,8 @@ export interface CheckReport extends ComputedReport {
   readonly headline: string;
   /** One sentence: how the run ended, how long it took, and where most of the time went. */
   readonly outcome: string;
+  /** Only of a server, a pool or a pipeline of streams: the sums that explain it. */
+  readonly workload?: Workload;
   /** The signal to stop, if the program has handled one. */
   readonly handledStop?: string;
   /** The most important first. */
@@ -79,7 +83,7 @@ export interface CheckReport extends ComputedReport {
   readonly leftNotes: readonly string[];
   /** Two calls that have used one file at the same time, in a run that has not failed. Absent if there are none. */
   readonly overlap?: { readonly message: string; readonly place: SourceLocation | null };
-  /** Empty if unknown, in a trace that was saved while the program ran, and in a part of the run of a server. */
+  /** Empty if unknown, in a trace that was saved while the program ran, and for a server. */
   readonly criticalPath: readonly ReportedStep[];
   /** Set if `criticalPath` has only the end of the path, as for a run with very many steps. */
   readonly isPathCut?: true;
@@ -183,7 +187,7 @@ interface CheckOptions {
   readonly checkedFromNs?: number | undefined;
   /**
    * For the report of `run`, which prints no prediction, and of the path only what has taken much of the run. That leaves `whatIf` empty,
-   * and also `criticalPath` if that can't explain the run.
+   * and also `criticalPath` if that can't explain the run, or the run mostly computes.
    */
   readonly isBrief?: boolean;
 }
@@ -191,18 +195,18 @@ interface CheckOptions {
 /** `damage`: why a part of the trace could not be read; null if all of it was. */
 export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, isBrief = false }: CheckOptions = {}): CheckReport {
   const { excerpt } = trace.header;
-  const steps = (isBrief && !mayExplainRun(trace)) || endsArbitrarily(trace) ? null : criticalPath(trace);
-  const path = steps === null ? [] : condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
+  const { steps, path, parts } = explainDuration(trace, isBrief);
+  const workload = describeWorkload(trace, isServer(trace) ? withoutPauses(timeOfRequests(trace)) : null);
   const [first] = steps ?? [];
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)
     ? tellSimulation(trace)
     : describeOutcome(
         trace.header,
-        path,
+        parts,
         stop,
         ({ name, location }) => withInputsOnPath(trace, name, location, steps ?? undefined),
-        describeCpuShortage(trace, path)?.text,
+        describeCpuShortage(trace, parts)?.text,
       );
   const valuesNote = describeValues(trace);
   const memoryGrowth = describeMemoryGrowth(trace);
@@ -224,6 +228,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     ...(trace.header.isUninstrumented && { uninstrumented: true }),
     ...coverage,
     outcome,
+    ...(workload !== null && { workload }),
     ...(stop !== null && { handledStop: stop.signal }),
     findings,
     failedRequests: findFailedRequests(trace),

@@ -26,6 +26,7 @@ import { computedLines } from './computedReport.ts';
 import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
 import { sumByLine } from './pathLines.ts';
+import { workloadSections, workloadSummary } from './workloadText.ts';
 
 const maxPathLines = 10;
 const stepColumns: readonly Column[] = [
@@ -46,6 +47,7 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...caveatsOf(report).flatMap((text) => [...wrap(text, style.width), '']),
     ...findingLines(findings, style).flatMap((lines) => [...lines, '']),
     ...outcomeLines,
+    ...workloadSummary(report.workload, style),
     ...(findings.length === 0 && !isUndecided(report) ? ['', withoutFindings(report), ...advice] : []),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
     ...textSection(invariants, style),
@@ -53,6 +55,7 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...waitingSection(report, false, style),
     ...waitingSection(report, true, style),
     ...leftSection(report, style),
+    ...workloadSections(report.workload, style),
     ...pathSection(
       isHang(report) || findings[0]?.rule === 'keeps-process-open' ? [] : criticalPath,
       `Critical path${extentOfPath(report)}`,

@@ -20,6 +20,7 @@ import { predictionText } from './checkText.ts';
 import { computedMarkdown } from './computedReport.ts';
 import { isShownInCycle, partySentence } from './cycleText.ts';
 import { sumByLine } from './pathLines.ts';
+import { workloadMarkdown } from './workloadText.ts';
 
 export interface MarkdownPage {
   /** At least 2,000. */
@@ -47,6 +48,7 @@ const limits = {
   related: 340,
   name: 140,
   computed: 700,
+  workload: 400,
   minPath: 80,
 };
 const maxIds = 2;
@@ -58,6 +60,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
   const outcome = joinBlocks(
     ...caveatsOf(report),
     markdownText(report.outcome, limits.outcome),
+    markdownText(report.workload?.summary ?? '', limits.outcome),
     report.valuesNote ?? '',
     markdownText(report.memoryGrowth ?? '', limits.outcome),
   );
@@ -66,12 +69,14 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
   const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
   const first = joinBlocks(title, outcome, findings, missing);
   const computed = computedMarkdown(report, maxSteps, Math.min(limits.computed, spaceAfter(first) - limits.minPath));
-  const main = estimateTokens(computed) < spaceAfter(first) ? joinBlocks(first, computed) : first;
+  const sums = workloadMarkdown(report.workload, limits.workload);
+  const addIfRoom = (text: string, block: string): string => (estimateTokens(block) < spaceAfter(text) ? joinBlocks(text, block) : text);
+  const main = addIfRoom(addIfRoom(first, computed), sums);
   const whatIf = report.whatIf
     .slice(0, 1)
     .map((each) => predictionText(each, markdownPlace(each.place).trim()))
     .join('');
-  const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
+  const text = addIfRoom(main, whatIf);
   return joinBlocks(
     text,
     markdownSection(`Longest parts of the critical path${extentOfPath(report)}`, stepList(report.criticalPath, spaceAfter(text))),

@@ -1,5 +1,6 @@
 // The output of `diff` for a terminal, and as Markdown.
 
+import { hasCountInMessage } from '../../analysis/diff/difference.ts';
 import { formatCount } from '../../text/format.ts';
 import { joinBlocks, markdownCode, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
@@ -54,8 +55,7 @@ export function diffMarkdown({ headline, traces, outputs, differences, omitted, 
 }
 
 function timesOf({ kind, count }: ReportedDifference): string {
-  if (count === 1 || kind === 'finding') return '';
-  return kind === 'wait' ? ` (sum of ${formatCount(count)} waits)` : ` (${formatCount(count)} times)`;
+  return count === 1 || hasCountInMessage(kind) ? '' : ` (${formatCount(count)} times)`;
 }
 
 function locationsOf({ places }: ReportedDifference, style: Pick<TextStyle, 'showPath'>): readonly string[] {

@@ -23,6 +23,7 @@ import { memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
+import { workloadSummary } from '../check/workloadText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
@@ -87,7 +88,7 @@ export function reportRun(
   }
   const style = styleFor(stream);
   const empty = describeEmptyRun(trace);
-  const outcome = outcomeLines(header, report, style);
+  const outcome = [...outcomeLines(header, report, style), ...workloadSummary(report.workload, style)];
   const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
   const next = suggestedNodes
     ? { label: 'Nodes', command: suggestedNodes.command }

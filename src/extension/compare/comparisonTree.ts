@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { RunName } from '../../analysis/diff/difference.ts';
+import { hasCountInMessage } from '../../analysis/diff/difference.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { readRunAt } from '../readRun.ts';
@@ -52,7 +53,7 @@ function runRow(name: RunName, file: string, runs: RunsView): ComparisonRow {
 
 function differenceRow({ kind, message, count, places }: ShownDifference, files: ComparedFiles, isExpanded: boolean): ComparisonRow {
   const row = new ComparisonRow(translateText(message), icons[kind]);
-  row.description = count > 1 ? `×${formatCount(count)}` : '';
+  row.description = count > 1 && !hasCountInMessage(kind) ? `×${formatCount(count)}` : '';
   row.collapsibleState = isExpanded ? vscode.TreeItemCollapsibleState.Expanded : vscode.TreeItemCollapsibleState.Collapsed;
   row.children = places.map((place) => placeRow(place, files[place.run]));
   const withSource = row.children.find(({ target }) => target?.location !== null);

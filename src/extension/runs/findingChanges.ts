@@ -4,38 +4,33 @@
 //
 // The id of a finding changes when an edit moves its line. Findings are therefore matched by their rule, file and function.
 
-import type { Finding } from '../../analysis/findings/finding.ts';
+import { type ExercisedFunction, hasRecurred, type NamedFinding } from '../../report/recurrence.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 
-export interface NamedFinding extends Pick<Finding, 'rule' | 'name'> {
-  /** Empty if unknown. */
-  readonly file: string;
-}
-
-/** `whole`: the program has ended by itself and without a failure, and was recorded in full. Only then is a missing finding gone. */
+/** `whole`: the program has ended by itself and without a failure, and was recorded in full. In other runs, a missing finding is gone only if its condition has recurred. */
 export type Extent = 'running' | 'part' | 'whole';
 
 export interface RunCheck {
   readonly findings: readonly NamedFinding[];
   readonly extent: Extent;
+  readonly exercised?: readonly ExercisedFunction[] | undefined;
 }
 
 const maxNamed = 3;
 
 /** Null if neither run has findings. */
-export function describeChanges(before: readonly NamedFinding[], { findings, extent }: RunCheck): string | null {
+export function describeChanges(before: readonly NamedFinding[], { findings, extent, exercised = [] }: RunCheck): string | null {
   if (before.length + findings.length === 0) return null;
-  const gone = withoutMatches(before, findings);
+  const isGone = (finding: NamedFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
+  const { gone = [], unseen = [] } = Object.groupBy(withoutMatches(before, findings), (finding) => (isGone(finding) ? 'gone' : 'unseen'));
   const added = withoutMatches(findings, before);
 
-  const goneTexts: Readonly<Record<Extent, string>> = {
-    // Some findings, such as a call that never settles, are made only at the end.
-    running: t('not seen so far: {0}', listOf(gone)),
-    part: t('not seen again: {0}', listOf(gone)),
-    whole: t('gone: {0}', listOf(gone)),
-  };
-  const parts = [...(gone.length > 0 ? [goneTexts[extent]] : []), ...(added.length > 0 ? [t('new: {0}', listOf(added))] : [])];
+  const parts = [
+    gone.length > 0 && t('gone: {0}', listOf(gone)),
+    unseen.length > 0 && t('not seen again: {0}', listOf(unseen)),
+    added.length > 0 && t('new: {0}', listOf(added)),
+  ].filter(Boolean);
   return parts.length === 0 ? t('The same findings as in the last run') : [t('Since the last run'), ...parts].join(' · ');
 }
 

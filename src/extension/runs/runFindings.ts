@@ -4,11 +4,12 @@ import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { hasErrors } from '../../protocol/runStory.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
+import { type ExercisedFunction, type NamedFinding, nameFinding } from '../../report/recurrence.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
 import { readSettings } from '../settings.ts';
-import type { Extent, NamedFinding, RunCheck } from './findingChanges.ts';
+import type { Extent, RunCheck } from './findingChanges.ts';
 
 export type FindingKind = Pick<Finding, 'rule' | 'severity'>;
 /** Entries of earlier releases lack the names of their findings, and the extent. */
@@ -18,6 +19,7 @@ type Entry = readonly [
   durationNs?: number | null,
   title?: string | null,
   extent?: Extent,
+  exercised?: readonly ExercisedFunction[],
 ];
 
 const stateKey = 'runFindings';
@@ -54,8 +56,17 @@ export class RunFindings implements vscode.Disposable {
 
   /** Null if the trace was not analyzed. */
   checkOf(run: ListedRun): RunCheck | null {
-    const extent = this.#known.get(keyOf(run))?.[4];
-    return extent === undefined ? null : { findings: this.of(run), extent };
+    const [, , , , extent, exercised] = this.#known.get(keyOf(run)) ?? [];
+    return extent === undefined ? null : { findings: this.of(run), extent, exercised };
+  }
+
+  /** Whether a run has had a finding that a later one can show to be gone before it ends. */
+  awaitsRecurrence(): boolean {
+    return this.#awaited().length > 0;
+  }
+
+  #awaited(): readonly NamedFinding[] {
+    return [...this.#known.values()].flatMap(([, findings]) => findings).filter(({ recursWith }) => recursWith !== undefined);
   }
 
   /** As on the timeline, without the stops in a debugger. Undefined if the trace was not analyzed. */
@@ -69,13 +80,15 @@ export class RunFindings implements vscode.Disposable {
   }
 
   /** @param file - path of the trace */
-  set(file: string, findings: readonly Finding[], overview: Overview): void {
+  set(file: string, findings: readonly Finding[], overview: Overview, exercised: readonly ExercisedFunction[] = []): void {
     const { durationNs, title, declared } = overview;
     const run = readRunAt(file);
     if (run === null) return;
-    const kinds = findings.map(({ rule, severity, name, location }) => ({ rule, severity, name, file: location?.file ?? '' }));
+    const kinds = findings.map((finding) => ({ ...nameFinding(finding), severity: finding.severity }));
+    const awaited = new Set(this.#awaited().map(functionKey));
+    const relevant = exercised.filter((each) => awaited.has(functionKey(each)));
     const isWhole = run.manifest?.ended !== undefined && run.manifest.excerpt === undefined;
-    const entry: Entry = [keyOf(run), kinds, isWhole ? durationNs : null, declared ? title : null, extentOf(overview)];
+    const entry: Entry = [keyOf(run), kinds, isWhole ? durationNs : null, declared ? title : null, extentOf(overview), relevant];
     if (JSON.stringify(this.#known.get(keyOf(run))) === JSON.stringify(entry)) return;
     this.#known.set(keyOf(run), entry);
     void this.#state.update(stateKey, [...this.#known.values()].slice(-maxEntries));
@@ -106,6 +119,10 @@ function extentOf({ ended, failed, stopped, gaps, excerpt, level }: Overview): E
   if (ended === null) return 'running';
   const hasAllRecords = gaps.length === 0 && excerpt === null && level === 'full';
   return hasAllRecords && !failed && !stopped ? 'whole' : 'part';
+}
+
+function functionKey({ file, name }: Pick<NamedFinding, 'file' | 'name'>): string {
+  return `${file} ${name}`;
 }
 
 /** The traces that were saved from one run have the same id, and a path can be used again. */

@@ -6,7 +6,7 @@ import type { Finding } from '../../analysis/findings/finding.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
-import { followFindings } from '../findings/followFindings.ts';
+import { readRepeatedly } from '../findings/followFindings.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
 import { identityOf } from '../program.ts';
@@ -35,10 +35,15 @@ export async function watchFindings(
   if (!traceExists(activeRun.file)) return [];
   let shown = '';
   let last: readonly Finding[] = [];
-  const { done } = followFindings(traces.acquire(run.trace), (findings, overview) => {
+  const { done } = readRepeatedly(traces.acquire(run.trace), async (source) => {
+    const { tally } = await source.overview();
+    // Before the findings, so that they cover each call that has put them to the test.
+    const needsStory = Boolean(tally?.served.length) && runFindings.awaitsRecurrence();
+    const exercised = needsStory ? (await source.runStory()).exercised : undefined;
+    const findings = await source.findings();
     const now = JSON.stringify(findings.map((finding) => ({ ...finding, evidence: null })));
     if (now !== shown) show(findings);
-    runFindings.set(activeRun.file, findings, overview);
+    runFindings.set(activeRun.file, findings, await source.overview(), exercised);
     shown = now;
     last = findings;
   });

@@ -38,6 +38,10 @@ export const thingSteps = [
 ] as const;
 export type ThingStep = (typeof thingSteps)[number];
 
+/** Of a piped stream. `busy`: it has not completed a read or a write. `held`: its output is full. */
+export const stageStates = ['idle', 'busy', 'held'] as const;
+export type StageState = (typeof stageStates)[number];
+
 /** `replace`: it is truncated. `update`: it is written in place. `rename`: another file takes its name, or is copied to it. */
 export const fileModes = ['read', 'replace', 'append', 'update', 'rename'] as const;
 export type FileMode = (typeof fileModes)[number];

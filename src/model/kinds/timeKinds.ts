@@ -9,5 +9,8 @@ export const tracerWorks = [
 /** Whose code a sampled function is. `node` includes native functions, and `engine` is V8 itself, for example its garbage collector. */
 export const codeOwners = ['user', 'package', 'node', 'engine', 'tracer'] as const;
 
+/** The calls of one synchronous callback or stage of a stream that are measured. Further ones only count down its budget. */
+export const maxMeasuredPerSecond = 1000;
+
 export type TracerWork = (typeof tracerWorks)[number];
 export type CodeOwner = (typeof codeOwners)[number];

@@ -42,6 +42,7 @@ export interface StreamState {
   readonly endEmitted?: boolean;
   readonly dataEmitted?: boolean;
   readonly writing?: boolean;
+  readonly reading?: boolean;
   readonly bufferedRequestCount?: number;
   readonly objectMode?: boolean;
   /** streamx has it instead of `length`. */

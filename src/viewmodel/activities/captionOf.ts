@@ -1,22 +1,27 @@
-// Says in a few words what matters about a request or test: why it has failed, or what it has waited for longest.
+// Says in a few words what matters about a request or test: why it has failed, or what has taken most of its time.
 
 import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { stallBeforeRequest, stallsOf } from '../../analysis/activities/blockedArrival.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
+import { withoutPauses } from '../../analysis/pausable.ts';
+import { timeOfActivities } from '../../analysis/workload/activityTime.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { awaitedCall, textsOfWait } from '../../layout/calls/labelWaits.ts';
 import type { RowCaption } from '../../layout/geometry.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import { spanOf, type TimeWindow } from '../../layout/timeWindow.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { activityCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { actionOfPart } from '../../report/actions.ts';
 import { describeStream } from '../../report/flowParts.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
+import { isDetailed } from './listActivities.ts';
 
 interface Part extends TimeWindow {
   readonly text: string;
@@ -47,8 +52,19 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const [blocked] = stallsWithin(index, span, bar).sort(longestFirst);
   const [waited] = calls.flatMap((call) => longestWait(index, call, bar)).sort(longestFirst);
   const isMostlyBlocked = blocked !== undefined && (waited === undefined || 2 * spanOf(blocked) > spanOf(waited));
-  const part = isMostlyBlocked ? blocked : waited;
+  const waiting = isMostlyBlocked ? blocked : waited;
+  const running = isDetailed(trace) ? largestCode(trace, span) : undefined;
+  const part = running ?? waiting;
   return part === undefined ? { bar, text: '' } : { bar, text: part.text, part: { fromNs: part.fromNs, toNs: part.toNs } };
+}
+
+/** Undefined unless the largest part of its time is code: its own, or code that has kept its thread busy. */
+function largestCode(trace: Trace, span: SpanIndex): Part | undefined {
+  const isOpen = trace.spans.outcome[span] === activityCode.unfinished;
+  const [largest] = isOpen ? [] : withoutPauses(timeOfActivities(trace, [span]));
+  if (largest?.kind !== 'run' && largest?.kind !== 'blocked') return undefined;
+  const { fromNs, toNs } = largest.longest;
+  return { fromNs, toNs, text: `${actionOfPart(trace, largest).label}  ${formatDuration(largest.ns)}` };
 }
 
 /** Undefined unless the response was streamed. The line on the bar is the time of its chunks, and is dashed during their longest pause. */

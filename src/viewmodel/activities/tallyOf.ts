@@ -6,18 +6,20 @@ import { activityCode, servedCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { SpanTable, Trace } from '../../model/trace/trace.ts';
 import type { Tally } from '../../protocol/runStory.ts';
-import { countServed } from '../../report/activityCounts.ts';
+import { countOpen, countServed } from '../../report/activityCounts.ts';
 
-/** Undefined if none has ended. O(spans), once for each table of spans. */
+/** Undefined if there are none. O(spans), once for each table of spans. */
 export function tallyOf(trace: Trace): Tally | undefined {
   const recorded = countEnded(trace.spans);
   const served = countServed(trace);
-  if (served.length + recorded.tests === 0) return undefined;
+  const open = countOpen(trace.spans);
+  if (served.length + recorded.tests + open.length === 0) return undefined;
   const isBehind = trace.spansUntilNs !== undefined;
   const lastFailure = recorded.lastFailed < 0 ? undefined : describeFailure(trace, recorded.lastFailed);
   return {
     tests: recorded.tests,
     served,
+    ...(open.length > 0 && { open }),
     ...(lastFailure && { lastFailure }),
     isExact: traceHas(trace, 'no gaps'),
     ...(isBehind && { isBehind }),

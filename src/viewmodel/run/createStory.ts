@@ -5,13 +5,17 @@ import { traceHas } from '../../analysis/coverage.ts';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
-import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
+import { endsArbitrarily, isServer } from '../../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { threadName } from '../../analysis/threadNames.ts';
+import { findExercisedFunctions } from '../../analysis/workload/exercisedFunctions.ts';
+import { timeOfRequests } from '../../analysis/workload/requestTime.ts';
+import { hueOfThread } from '../../layout/hue.ts';
+import { earlierStartsOf } from '../../layout/threads/earlierStarts.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { runDuration, type TimeRange } from '../../model/trace/excerpt.ts';
-import type { LaneIndex } from '../../model/trace/indexes.ts';
+import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { markKinds } from '../../model/vocabulary.ts';
@@ -21,6 +25,8 @@ import { describeCauseOfShortage, isShortOfCpus } from '../../report/cpuShortage
 import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
+import { hasRecurred, nameFinding } from '../../report/recurrence.ts';
+import { describeWorkload } from '../../report/workload.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { reword, t, translateText } from '../../text/translate.ts';
 import { tallyOf } from '../activities/tallyOf.ts';
@@ -86,7 +92,14 @@ export function* createStory(
   yield;
   const program = binSteps(programSteps(trace, loadedNs), binNs);
   yield;
-  const routes = yield* routesOf(trace);
+  const requestTime = yield* timeOfRequests(trace);
+  const routes = routesOf(trace, requestTime);
+  const hasServed = requestTime.spans.length > 0 && isServer(trace);
+  const workload = describeWorkload(trace, hasServed ? requestTime : null);
+  yield;
+  const isLatest = (thread: ThreadIndex): boolean => !earlierStartsOf(trace).has(thread);
+  const exercised = hasServed || ofEarlierStarts.length > 0 ? findExercisedFunctions(trace, isLatest) : [];
+  const goneCount = ofEarlierStarts.filter((finding) => hasRecurred(exercised, nameFinding(finding))).length;
   const left = leftListOf(trace, null, findings);
   yield;
   const failure = describeUnexplainedFailure(trace);
@@ -96,7 +109,9 @@ export function* createStory(
   const ofRun = {
     ...whole,
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
-    ...(ofEarlierStarts.length > 0 && { earlierStarts: numberFindings(trace, ofEarlierStarts, allTime) }),
+    ...(ofEarlierStarts.length > 0 && { earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), goneCount } }),
+    ...(workload && { workload: { ...workload, hues: trace.threads.map((_, thread) => hueOfThread(trace, thread)) } }),
+    ...(exercised.length > 0 && { exercised }),
     headline,
     tally: tallyOf(trace),
     ...(isAboutDuration(trace, findings, pathParts) && { isAboutDuration: true as const }),

@@ -1,10 +1,9 @@
 // The steps of a critical path, with the names and colors of the timeline.
 
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
-import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import { codeBesideTick, synchronousCodeOf } from '../../analysis/path/codeOfStep.ts';
 import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
-import { type PathEnd, searchCriticalPath } from '../../analysis/path/criticalPath.ts';
+import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
 import { offCpuOfStep, type PathStep } from '../../analysis/path/pathSteps.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { threadName } from '../../analysis/threadNames.ts';
@@ -13,16 +12,15 @@ import { grayHue, hueOfThread } from '../../layout/hue.ts';
 import { reasonCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
-import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { LaneIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { baseName, type SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
+import { type ActionKind, type ActionOf, createActions } from '../../report/actions.ts';
 import { translateText } from '../../text/translate.ts';
-import { nameOfCode } from '../busyText.ts';
 import { ActionSteps } from './actionSteps.ts';
-import { type ActionKind, type ActionOf, createActions } from './actions.ts';
 import { actionOfTopLevel } from './programSteps.ts';
 
 /** The steps stay in memory, and a live trace computes them again and again. */
@@ -33,31 +31,25 @@ const commandActions = { recorded: 'command', presumed: 'presumedCommand' } as c
 /** Callbacks without a name are named after the function that they were passed to. */
 const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
 
-export function criticalSteps(trace: Trace): Pausable<ActionSteps> {
+export function* criticalSteps(trace: Trace): Pausable<ActionSteps> {
   const isLive = trace.header.ended === null && trace.header.excerpt === null;
-  return stepsOfPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks);
-}
-
-export function* stepsOfPath(trace: Trace, end: PathEnd, blocks: number): Pausable<ActionSteps> {
   const actionOf = createActions();
   const steps = new ActionSteps();
   /** The end of the last wait for a timer, unless a message has followed it. */
   let timerEndNs = -1;
-  const path = yield* searchCriticalPath(trace, end, blocks);
+  const path = yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks);
   const shared = yield* linesOfSeveralThreads(trace.threads.length > 1 ? path : []);
   for (const step of path) {
     const wait = step.row?.kind === 'wait' ? step.row.index : -1;
     const command = commandOfStep(trace, step);
-    const delay = end.kind === 'span' ? delayOf(trace, step, end.index, actionOf) : null;
     steps.push({
       fromNs: step.startNs,
       toNs: step.endNs,
       ...offCpuOfStep(trace, step),
       action:
-        delay ??
-        (command === null
+        command === null
           ? actionOfStep(trace, step, actionOf, shared)
-          : actionOf(commandActions[command.basis], command.name, step.location)),
+          : actionOf(commandActions[command.basis], command.name, step.location),
       hue: step.what === 'tracer' ? grayHue : hueOfThread(trace, step.thread),
       select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
       waiter: waiterOf(trace, step),
@@ -83,17 +75,6 @@ function* linesOfSeveralThreads(path: Iterable<PathStep>): Pausable<ReadonlySet<
     if (++count % stepsBetweenPauses === 0) yield;
   }
   return shared;
-}
-
-/** Null unless the step is code that has delayed the activity, and did not work for it. */
-function delayOf(
-  trace: Trace,
-  { what, isAhead, row, thread, startNs, endNs }: PathStep,
-  span: SpanIndex,
-  actionOf: ActionOf,
-): Action | null {
-  const code = isAhead && what === 'ran' && row !== null ? codeOfSlice(trace, row.index, startNs, endNs) : null;
-  return code === null || code.span === span ? null : actionOf('blocked', nameOfCode(code), code.location, threadName(trace, thread));
 }
 
 function actionOfStep(trace: Trace, step: PathStep, actionOf: ActionOf, shared: ReadonlySet<string>): Action {

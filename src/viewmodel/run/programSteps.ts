@@ -14,7 +14,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
-import { type ActionOf, createActions } from './actions.ts';
+import { type ActionOf, createActions } from '../../report/actions.ts';
 import type { ActionStep } from './steps.ts';
 
 /** More steps would look like the activity that the minimap shows in their place. */

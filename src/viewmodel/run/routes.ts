@@ -2,46 +2,29 @@
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedActivities } from '../../analysis/activities/omittedRequests.ts';
-import { activitiesOf, hasFailed } from '../../analysis/activities/taskActivities.ts';
+import { hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { codeOfSlice } from '../../analysis/path/busyCode.ts';
-import type { Pausable } from '../../analysis/pausable.ts';
-import { activityCode, handlerCodes, servedCodes } from '../../model/codes.ts';
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { lengthOfSpan, type RequestTime, type SummedTime } from '../../analysis/workload/requestTime.ts';
+import type { TimePart } from '../../analysis/workload/timeParts.ts';
+import { handlerCodes } from '../../model/codes.ts';
 import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
-import type { ActionTotal, Route, Routes } from '../../protocol/runStory.ts';
+import type { Route, Routes } from '../../protocol/runStory.ts';
+import { actionOfPart } from '../../report/actions.ts';
 import { countOmitted } from '../../report/activityCounts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { percentiles } from '../statistics/distribution.ts';
-import { allTime } from '../statistics/laneTimes.ts';
-import { stepsOfPath } from './criticalSteps.ts';
-import { type ActionStep, totalsByAction } from './steps.ts';
 
-/** More would push the other sections off the first screen. */
-const maxRoutes = 8;
-/** A path costs about as much as its blocks, so only some requests of a route get one: from the fastest to the slowest, evenly. */
-const maxPathsPerRoute = 9;
-const maxBlocks = 500;
-
-/** The routes that took the most time, the slowest request first. Requests without a response have no duration, and are left out. O(spans log spans). */
-export function* routesOf(trace: Trace): Pausable<Routes> {
-  const { kind, name, outcome } = trace.spans;
-  const isAnswered = (span: SpanIndex): boolean =>
-    servedCodes.has(kind[span]) && (outcome[span] === activityCode.succeeded || hasFailed(trace, span));
-  const totalOf = (own: readonly SpanIndex[]): Nanoseconds => own.reduce((sum, span) => sum + lengthOf(trace, span), 0);
-  const all = Array.from(Map.groupBy(activitiesOf(trace).flat().filter(isAnswered), (span) => name[span]).values(), (own) => ({
-    own,
-    totalNs: totalOf(own),
-  })).sort((a, b) => b.totalNs - a.totalNs);
-  const routes: Route[] = [];
-  for (const { own } of all.slice(0, maxRoutes)) routes.push(yield* describeRoute(trace, own));
+/** The slowest request first. O(requests log requests). */
+export function routesOf(trace: Trace, time: RequestTime): Routes {
+  const { kind } = trace.spans;
+  const routes = time.routes.map((route) => describeRoute(trace, route));
   const omitted = countOmitted(trace);
   const notes = [
-    all.length > maxRoutes && t('Routes not listed: {0}.', formatCount(all.length - maxRoutes)),
-    omitted !== '' && t('{0} were not recorded, so the medians are unknown.', omitted),
+    time.otherRoutes > 0 && t('Routes not listed: {0}.', formatCount(time.otherRoutes)),
+    omitted !== '' && t('{0} were not recorded, so the medians are unknown, and the shares are those of a sample.', omitted),
   ];
   const hasHandlers = routes.some(({ slowest }) => handlerCodes.has(kind[slowest]));
   return {
@@ -51,26 +34,14 @@ export function* routesOf(trace: Trace): Pausable<Routes> {
   };
 }
 
-function lengthOf({ spans }: Trace, span: SpanIndex): Nanoseconds {
-  return spans.endNs.at(span) - spans.startNs.at(span);
-}
-
-function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<Route> {
+function describeRoute(trace: Trace, { spans: requests, ns, parts }: SummedTime): Route {
   const { spans, strings } = trace;
-  const sorted = requests.toSorted((a, b) => lengthOf(trace, a) - lengthOf(trace, b));
-  const [count, slowest] = [sorted.length, sorted.at(-1)!];
-  const samples = new Set(
-    Array.from({ length: maxPathsPerRoute }, (_, at) => sorted[Math.round((at * (count - 1)) / (maxPathsPerRoute - 1))]),
-  );
-  const steps: ActionStep[] = [];
-  let sampledNs = 0;
-  for (const index of samples) {
-    for (const step of yield* stepsOfPath(trace, { kind: 'span', index }, maxBlocks)) steps.push(step);
-    sampledNs += lengthOf(trace, index);
-  }
+  const sorted = requests.toSorted((a, b) => lengthOfSpan(trace, a) - lengthOfSpan(trace, b));
+  const count = sorted.length;
+  const slowest = sorted.at(-1)!;
   // Slow requests are more likely to be recorded, so the median of the records can be a thousand times the true one.
   const isSampled = omittedActivities(trace, spanKinds[spans.kind[slowest]]).count > 0;
-  const largest = totalsByAction(steps, allTime).at(0);
+  const largest = parts[0]?.kind === 'unseen' ? undefined : parts.at(0);
   return {
     name: strings[spans.name[slowest]],
     count,
@@ -78,17 +49,17 @@ function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<
     medianNs: isSampled
       ? null
       : percentiles(
-          Float64Array.from(sorted, (span) => lengthOf(trace, span)),
+          Float64Array.from(sorted, (span) => lengthOfSpan(trace, span)),
           [0.5],
         )[0],
-    slowestNs: lengthOf(trace, slowest),
+    slowestNs: lengthOfSpan(trace, slowest),
     slowest,
     largest:
       largest === undefined
         ? null
         : {
-            action: largest.action,
-            share: largest.ns / sampledNs,
+            action: actionOfPart(trace, largest),
+            share: largest.ns / ns,
             time: sumOfTimes([largest]),
             ...(count > 1 && culpritOf(trace, largest)),
           },
@@ -96,8 +67,8 @@ function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<
 }
 
 /** If code has taken the time: the request or test for which it ran longest. */
-function culpritOf(trace: Trace, { select }: ActionTotal): Pick<NonNullable<Route['largest']>, 'culprit'> {
-  if (select.kind !== 'slice') return {};
-  const { span } = codeOfSlice(trace, select.index, trace.slices.startNs.at(select.index), trace.slices.endNs.at(select.index));
+function culpritOf(trace: Trace, { longest: { row, fromNs, toNs } }: TimePart): Pick<NonNullable<Route['largest']>, 'culprit'> {
+  if (row.kind !== 'slice') return {};
+  const { span } = codeOfSlice(trace, row.index, fromNs, toNs);
   return span < 0 ? {} : { culprit: { span, name: exactNameOf(trace, span) } };
 }

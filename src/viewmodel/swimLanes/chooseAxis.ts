@@ -1,6 +1,7 @@
 // Lays out swim-lanes in real or in logical time.
 
 import type { Step } from '../../analysis/steps/findSteps.ts';
+import { poolsOf } from '../../analysis/workload/pools.ts';
 import { foldTime } from '../../layout/folds.ts';
 import { type ChosenRows, layoutChosenRows } from '../../layout/rows/ownRows.ts';
 import type { SwimLanes } from '../../layout/rows/rowLayout.ts';
@@ -8,6 +9,7 @@ import type { RowLayout, RowOptions } from '../../layout/rows.ts';
 import { placeSteps } from '../../layout/steps/placeSteps.ts';
 import { wantsTwoLines, withHighBars } from '../../layout/steps/twoLines.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { firstViewOf } from '../../protocol/firstView.ts';
 import { describeSteps } from './describeSteps.ts';
 import { stoppedCallsOf } from './stoppedCalls.ts';
 
@@ -24,7 +26,7 @@ export function layoutOnAxis(index: TraceIndex, chosen: ChosenRows, options: Row
   if (swimLanes === undefined || steps.length === 0 || axis === 'real') return layout;
   const isWanted = axis === 'logical' || subject !== undefined || stoppedCallsOf(index.trace).size > 0;
   // The axis of a running program must not change from one update to the next.
-  const mayOpenInIt = options.swimLanes === 'ifSmall' && index.trace.header.ended !== null;
+  const mayOpenInIt = options.swimLanes === 'ifSmall' && index.trace.header.ended !== null && opensInSteps(index);
   if (!isWanted && !(mayOpenInIt && areCrowded(steps, swimLanes))) return layout;
   const content = describeSteps(index, layout, steps, chosen.finding);
   const onOneLine = placeSteps(content, !showsRepetitions);
@@ -32,6 +34,10 @@ export function layoutOnAxis(index: TraceIndex, chosen: ChosenRows, options: Row
   const picture = wantsTwoLines(layout.rows, onOneLine.width) ? placeSteps(content, !showsRepetitions, true) : onOneLine;
   const rows = picture.hasTwoLines ? withHighBars(layout.rows) : layout.rows;
   return { ...layout, rows, own: { ...layout.own!, swimLanes: { ...swimLanes, folds: [], picture } } };
+}
+
+function opensInSteps({ trace }: TraceIndex): boolean {
+  return firstViewOf({ isSmall: true, hasPool: poolsOf(trace).length > 0 }) === 'steps';
 }
 
 /** Whether a third of the steps can't be told from the step before them on their thread. */

@@ -162,8 +162,8 @@ describe('a run that has waited for a CPU', () => {
   const starved = { running: [[2000, 0.25]], runnable: [[2000, 0.75]] } as const;
 
   it.each([
-    [{ others: 7 }, '8 threads needed more CPUs, and had to share 2'],
-    [{ others: 3 }, '4 threads needed more CPUs, and had to share 2 with other programs'],
+    [{ others: 7 }, 'its threads needed more CPUs, and had to share 2'],
+    [{ others: 3 }, 'its threads needed more CPUs, and had to share 2 with other programs'],
     [{ machine: { controlGroup: { version: 2, cpus: 0.25, memoryBytes: null } } }, 'the CPU quota of its container (0.25) was used up'],
     [{}, 'the machine was busy'],
   ])('says why in both headlines: %j', (more, cause) => {
@@ -174,7 +174,7 @@ describe('a run that has waited for a CPU', () => {
 
   it.each([
     [0, '2.00 s, with 1 finding', expect.stringContaining('the machine was busy')],
-    [7, expect.stringContaining('8 threads needed more CPUs'), undefined],
+    [7, expect.stringContaining('its threads needed more CPUs'), undefined],
   ])('names a finding before a busy machine, but not before its own threads: %i others', (others, headline, note) => {
     const finding = {
       id: 'slow',

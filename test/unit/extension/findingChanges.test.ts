@@ -8,7 +8,7 @@ const hang = { rule: 'never-settled', name: '', file: '/pool.ts' };
 
 it.for([
   ['whole', 'gone'],
-  ['running', 'not seen so far'],
+  ['running', 'not seen again'],
   ['part', 'not seen again'],
 ] as const)('after a run that is %s, a missing finding is "%s"', ([extent, words]) => {
   expect(describeChanges([race], { findings: [hang], extent })).toBe(

@@ -10,6 +10,7 @@ import { predictLine } from '../../../src/analysis/path/predictions.ts';
 import { canPredict, savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
 import { withoutPauses } from '../../../src/analysis/pausable.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
+import { timeOfRequests } from '../../../src/analysis/workload/requestTime.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
@@ -22,6 +23,7 @@ import { routesOf } from '../../../src/viewmodel/run/routes.ts';
 import { noStalls } from '../../support/anySpeed.ts';
 import { storedCwd, traceOfRun } from '../../support/storedRuns.ts';
 
+const routesIn = (trace: Trace) => routesOf(trace, withoutPauses(timeOfRequests(trace)));
 const prelude = `import { once } from 'node:events'; import { statSync, promises } from 'node:fs'; import { createServer, get } from 'node:http'; import { isMainThread, parentPort, Worker } from 'node:worker_threads'; const hold = (ms) => { for (const end = performance.now() + ms; performance.now() < end; ); };`;
 
 /** The first line of `source` is line 1. */
@@ -79,7 +81,7 @@ if (isMainThread) {
   }
   parentPort.on('message', (url) => void pack(url)).postMessage(0);
 }`);
-  expect(withoutPauses(routesOf(trace)).routes[0].largest).toMatchObject({
+  expect(routesIn(trace).routes[0].largest).toMatchObject({
     action: { cost: expect.stringMatching(/^waiting for .+, which was busy with pack$/) },
     culprit: { name: 'GET /orders/27' },
   });

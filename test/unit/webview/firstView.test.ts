@@ -10,7 +10,7 @@ it('a run opens on its finding, else on its requests or tests, else on Messages,
 });
 
 it('a finding takes the place of the steps of a running program, but not of its requests', () => {
-  const running = { hasFinding: true, isRunning: true };
+  const running = { hasFinding: true, isLive: true };
   expect([firstViewOf({ ...running, isSmall: true }), firstViewOf({ ...running, hasActivities: true })]).toEqual(['finding', 'activities']);
 });
 

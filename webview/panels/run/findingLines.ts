@@ -65,7 +65,8 @@ function lastFailureOf(tally: Tally | undefined): string {
 /** The link takes the place of the same words in the verdict or its note, and else stands between the two. */
 function verdictLine(story: RunStory, failed: HTMLElement | null): HTMLElement {
   const verdict = verdictOf(story);
-  const note = story.findingCount === 0 && verdict !== story.noFindings ? story.noFindings : '';
+  const result = story.findingCount === 0 && verdict !== story.noFindings ? story.noFindings : '';
+  const note = [result, story.workload?.summary].filter(Boolean).join(result.endsWith('.') ? ' ' : '. ');
   const title = [verdict, note].join('\n').trim();
   const line = (strong: readonly Child[], dim: readonly Child[]): HTMLElement =>
     element('p', { class: 'verdict-line', title }, element('strong', {}, ...strong), ' ', element('span', { class: 'dim' }, ...dim));

@@ -36,7 +36,7 @@ function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: 
   const [source, culprit] = [largest?.action.source, largest?.culprit];
   const remarks: Child[] = [
     failed === 0 ? null : `${t('{0} failed', formatCount(failed))}${largest === null ? '' : '. '}`,
-    largest && `${t('Largest share of the time: {0}', formatPercent(largest.share))} ${describeCost(largest)} `,
+    largest && `${t('Largest share of their total time: {0}', formatPercent(largest.share))} ${describeCost(largest)} `,
     source ? sourceLink(source, links.reveal, shortLocation(source)) : null,
     ...(culprit === undefined ? [] : [element('br'), culpritLink(culprit, name, links)]),
   ];

@@ -13,6 +13,7 @@ import { leftSection } from './leftSection.ts';
 import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
 import { findingSection, timeAndTraffic } from './storySections.ts';
+import { workloadSections } from './workloadSections.ts';
 
 /** `wrongResult` and `computed` load their own data. */
 interface RunSections {
@@ -32,7 +33,12 @@ export function findingsPage(
 ): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   return [
-    pageHeading(element('span', {}, ...withDurations(verdictOf(story))), durationLine(story), outputLink(story, actions)),
+    pageHeading(
+      element('span', {}, ...withDurations(verdictOf(story))),
+      durationLine(story),
+      workloadLine(story),
+      outputLink(story, actions),
+    ),
     sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
     story.hasValues ? wrongResult : null,
@@ -52,6 +58,7 @@ export function timePage(
   if (story === null || isStoryOutdated) return [element('p', { class: 'dim' }, t('Analyzing the trace'))];
   const [timeSpent, traffic] = timeAndTraffic(story, actions);
   return [
+    ...workloadSections(story, actions),
     routeSection(story.routes, { ...actions, select: openRequest }),
     timeSpent,
     computed,
@@ -62,6 +69,10 @@ export function timePage(
 
 function durationLine(story: RunStory): Child {
   return isHeadlineVerdict(story) ? null : element('span', { class: 'duration-line' }, ...withDurations(story.headline));
+}
+
+function workloadLine({ workload }: RunStory): Child {
+  return workload === undefined ? null : element('span', { class: 'duration-line' }, ...withDurations(workload.summary));
 }
 
 function isLeftUnusual({ left, waiting }: RunStory): boolean {
@@ -78,7 +89,12 @@ function noFindingsSection({ noFindings, missing, isAllClear, isAboutDuration }:
 
 function earlierStartsSection({ earlierStarts }: RunStory, actions: StoryActions): Child {
   if (earlierStarts === undefined) return null;
-  const title = t('Earlier starts: {0}', translateCount(earlierStarts.findingCount, 'finding', 'findings'));
+  const { findingCount, goneCount } = earlierStarts;
+  const states = [
+    goneCount > 0 && t('{0} gone', translateCount(goneCount, 'finding', 'findings')),
+    goneCount < findingCount && t('{0} not seen again', translateCount(findingCount - goneCount, 'finding', 'findings')),
+  ];
+  const title = t('Earlier starts: {0}', states.filter(Boolean).join(', '));
   return disclosure('earlier starts', title, ...findingList(earlierStarts, actions, 'earlier findings'));
 }
 

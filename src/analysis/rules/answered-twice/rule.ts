@@ -20,6 +20,7 @@ export const answeredTwice: Rule = {
     'The rule covers `node:http` and `node:https`, and frameworks that pass the second response on to them. On a busy server, the line of the first response is recorded only for some requests. The rule is silent during passing tests.',
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'call',
   suggestion: translatableText('Return after the first response, or check headersSent before the second one.'),
   find(trace) {
     const bySecond = Map.groupBy(findAnswers(trace), ({ second }) => findingId('answeredTwice', second, ''));

@@ -21,6 +21,7 @@ export const contextLost: Rule = {
     'The rule sees callbacks that are written inside a call, and `for…of` loops over jobs, if they call `getStore()` directly or through functions of the same file. A callback may also call a function that is imported from another of your files. The rule then checks only the `AsyncLocalStorage` that was created last. It is silent if the callback gets a new store, if there was none to lose, or if it is passed to a function with a name such as `detach`.',
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'overlap',
   suggestion: translatableText('Wrap the callback in AsyncResource.bind, or pass the store on with the job.'),
   find: (trace) => accessFindings(trace, 'contextLost', occurrencesOf(trace), unexplainedReads(trace)),
 };

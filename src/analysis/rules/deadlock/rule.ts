@@ -52,6 +52,7 @@ export const deadlock: Rule = {
     'A deadlock that [the database itself has reported](../reference/databases.md#locks) is a warning, with the statements of its transactions.',
   ].join('\n\n'),
   severity: 'error',
+  recursWith: 'overlap',
   causes: 'hang',
   headlines: { hang: () => translatableText('The program ran into a deadlock') },
   suggestion: translatableText('Break the cycle: one side must finish or reply without waiting for the other.'),

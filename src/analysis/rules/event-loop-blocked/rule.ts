@@ -33,6 +33,7 @@ export const eventLoopBlocked: Rule = {
     `Stalls under ${thresholds.minStallNs.text} do not count, nor does time in which the thread was stopped or waited for a CPU, or in which Node.js loaded a part of itself, as it does for the first \`fetch\`. At level \`full\`, a stall is missing if its process is killed right after it: within 14 ms, plus a fiftieth of its length. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'call',
   isAboutTime: true,
   thresholds,
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),

@@ -24,6 +24,7 @@ export const notAwaited: Rule = {
     'The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'call',
   headlines: {
     result: (finding, trace) => translatableText('Ran for {0}, with a call that was not awaited', runLengthOfFinding(trace, finding)),
   },

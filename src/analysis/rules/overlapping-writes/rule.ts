@@ -18,6 +18,7 @@ export const overlappingWrites: Rule = {
     'The rule reports only writes that have both opened and closed the file, also from different processes of one machine. It is silent for a file that is also appended to, written in place or replaced by a rename.',
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'overlap',
   suggestion: translatableText('Let each write finish before the next one starts, or write to a new file and rename that.'),
   find: (trace) => mergeAlike(overlapsOf(trace).flatMap((each) => (each.isWrite ? describe(trace, each) : []))),
 };

@@ -40,6 +40,7 @@ export const possibleDeadlock: Rule = {
     'The rule reports calls that overlapped in time, or that handled different HTTP requests. It is silent if both held a third lock, and it does not check semaphores, pools or cycles of more than two locks. A function of your own that runs a job under a lock needs a name such as `withLock`.',
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'overlap',
   needs: 'level full',
   suggestion: translatableText('Acquire the locks in the same order everywhere.'),
   find(trace) {

@@ -22,6 +22,7 @@ export const readAwaitWrite: Rule = {
     'In a plain run, names matter in two cases. The methods of a store are recognized by their verbs, such as `find`, `save` and `insert`. And a call may continue with the value of another call if a name such as `lastError`, `nextId` or `update` says that the newest one counts.',
   ].join('\n\n'),
   severity: 'error',
+  recursWith: 'overlap',
   isAboutResult: true,
   headlines: { result: (finding, trace) => translatableText('Ran for {0}, with a race condition', runLengthOfFinding(trace, finding)) },
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),

@@ -41,6 +41,7 @@ export const sequentialAwaits: Rule = {
     `With a [database](../reference/services.md#findings), it also reports a loop that sends the same read or write at least ${thresholds.minQueries.text} times, whatever its code looks like and however fast the server is. The loop must be part of a request, or have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.`,
   ].join('\n\n'),
   severity: 'information',
+  recursWith: 'call',
   isAboutTime: true,
   thresholds,
   needs: 'level full',

@@ -29,6 +29,7 @@ export const sharedTransaction: Rule = {
     'The rule reports a `BEGIN` inside the transaction of a function that still runs, a write of another call that was rolled back with it, and a `COMMIT` or `ROLLBACK` that reached another connection. It reads them from the bytes of Postgres, MySQL and Redis, [with any client](../reference/services.md). It is silent for savepoints, for a shared client without transactions, and for a test that rolls back what it has caused.',
   ].join('\n\n'),
   severity: 'error',
+  recursWith: 'overlap',
   needs: 'all records',
   suggestion: translatableText('Check out a connection for each transaction, and send all of its statements there.'),
   find: (trace) =>

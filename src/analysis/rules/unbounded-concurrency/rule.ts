@@ -44,6 +44,7 @@ export const unboundedConcurrency: Rule = {
     `An \`http.Agent\` or a pool of undici limits its connections, but not its queue, and the timeout of a call already runs while it waits there. The rule informs from ${thresholds.excessiveQueue.text} queued calls on, and warns if they took ${thresholds.longQueueNs.text}. From 100 on, it warns if ${thresholds.minFailed.text} calls or more timed out or were aborted.`,
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'call',
   thresholds,
   needs: 'level full',
   suggestion: translatableText('Limit how many run concurrently, for example with p-limit or a fixed number of loops.'),

@@ -55,6 +55,8 @@ export const streamHistory: Feature = {
       piping(source, target) {
         recordCall(registry.of(source), source, 'pipe');
         recordCall(registry.of(target), target, 'pipe', 'target');
+        const next = historyOf(registry.of(target));
+        if (next !== undefined) historyOf(registry.of(source))?.pipeTo(next);
       },
       emitting(resource, emitter, event, args) {
         const history = historyOf(resource);

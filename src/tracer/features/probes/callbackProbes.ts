@@ -1,5 +1,6 @@
 // Records the long calls of synchronous functions that were passed to packages, and the stages of streams: see transform/packageCallbacks.ts.
 
+import { maxMeasuredPerSecond } from '../../../model/kinds/timeKinds.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import { failedCalls } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -12,8 +13,6 @@ export interface CallbackProbes {
 }
 
 const minCallNs = 1e6;
-/** Further calls of a hot function only count down its budget. */
-const maxMeasuredPerSecond = 1000;
 
 export function createCallbackProbes(recorder: Recorder): CallbackProbes {
   const budgets = new SiteBudgets(recorder.clock, maxMeasuredPerSecond);

@@ -35,7 +35,7 @@ export function watchNodeTest(resources: RecordedResources, tests: TestRecorder)
     // Unlike `run` and `postRun`, these methods are never on the stack of user code.
     beforeCall(prototype, 'computeInheritedHooks', (test: NodeTest) => {
       // Suites, hooks and whole files are instances of subclasses.
-      if (Object.getPrototypeOf(test) === prototype && !test.skipped) tests.start(test, titlesOf(test), test.asyncId());
+      if (Object.getPrototypeOf(test) === prototype) tests.start(test, titlesOf(test), test.asyncId());
     });
     beforeCall(prototype, 'getReportDetails', (test: NodeTest) => tests.end(test, outcomeOf(test), test.error?.cause ?? test.error));
     beforeCall(prototype, 'fail', (failed: NodeTest, error: NodeTest['error']) => {

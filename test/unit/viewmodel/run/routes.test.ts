@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withoutPauses } from '../../../../src/analysis/pausable.ts';
 import { collectFindings } from '../../../../src/analysis/rules/collectFindings.ts';
+import { timeOfRequests } from '../../../../src/analysis/workload/requestTime.ts';
 import { loadTrace } from '../../../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../../../src/interchange/ndjson.ts';
 import { defaultRowOptions, layoutRows } from '../../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
+import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';
@@ -16,6 +18,7 @@ import { describeSpan } from '../../../../src/viewmodel/detail/describeSpan.ts';
 import { routesOf } from '../../../../src/viewmodel/run/routes.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 
+const routesIn = (trace: Trace) => routesOf(trace, withoutPauses(timeOfRequests(trace)));
 const ms = 1e6;
 const [request, outgoing] = [codeOf(spanKinds, 'request'), codeOf(spanKinds, 'outgoing')];
 const succeeded = codeOf(activityOutcomes, 'succeeded');
@@ -71,7 +74,7 @@ const rowsOf = (span: number) =>
   describeSpan(index, span).work?.rows.map(({ depth, label, remarks }) => `${depth} ${label} ${remarks}`.trim());
 
 it('the routes have their count, median and slowest time, and what they waited for', () => {
-  const { routes } = withoutPauses(routesOf(trace));
+  const { routes } = routesIn(trace);
   expect(routes.map(({ name, count, medianNs, slowestNs }) => [name, count, medianNs! / ms, slowestNs / ms])).toEqual([
     ['GET /pay', 1, 200, 200],
     ['GET /show', 3, 20, 90],
@@ -86,13 +89,13 @@ it('the route with the slowest request is first, even if another one took more t
       records.activityEnd((100 * at + 50 + at) * ms, at + 1, request, name, 0, succeeded, '', 200);
     }
   });
-  const { routes } = withoutPauses(routesOf(replay(testManifest, [server])));
+  const { routes } = routesIn(replay(testManifest, [server]));
   expect(routes.map(({ name }) => name)).toEqual(['GET /slow', 'GET /often']);
 });
 
 it('the median of a route is unknown if requests have no record', () => {
   const omitted = { kind: 'omittedRequests', count: 5000, failed: 0, timeNs: 0, task: 0, source: 0 } as const;
-  const { routes, note } = withoutPauses(routesOf({ ...trace, observations: [omitted] }));
+  const { routes, note } = routesIn({ ...trace, observations: [omitted] });
   expect([routes.map(({ medianNs }) => medianNs), note]).toEqual([
     [null, null],
     expect.stringContaining('5,000 requests were not recorded'),
@@ -100,7 +103,7 @@ it('the median of a route is unknown if requests have no record', () => {
 });
 
 it('a function that two routes call is in the tree of each request, with only the calls of that one', () => {
-  const [pay, show] = withoutPauses(routesOf(trace)).routes.map(({ slowest }) => slowest);
+  const [pay, show] = routesIn(trace).routes.map(({ slowest }) => slowest);
   expect(rowsOf(show)).toEqual(['0 show', '1 balance']);
   expect(rowsOf(pay)).toEqual(['0 pay', '1 balance', '2 POST bank/charge']);
 });

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { createActions } from '../../../../src/viewmodel/run/actions.ts';
+import { createActions } from '../../../../src/report/actions.ts';
 import { type ActionStep, binSteps } from '../../../../src/viewmodel/run/steps.ts';
 
 const binNs = 20;

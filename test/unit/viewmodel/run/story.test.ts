@@ -18,9 +18,9 @@ import {
   transports,
 } from '../../../../src/model/vocabulary.ts';
 import { replay } from '../../../../src/replay/replay.ts';
+import { createActions } from '../../../../src/report/actions.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
 import { workStartOf } from '../../../../src/viewmodel/minimap.ts';
-import { createActions } from '../../../../src/viewmodel/run/actions.ts';
 import { createStory, type Story, storyInputOf } from '../../../../src/viewmodel/run/createStory.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../../support/traceFromText.ts';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { Traffic } from '../../../../src/protocol/runStory.ts';
-import { createActions } from '../../../../src/viewmodel/run/actions.ts';
+import { createActions } from '../../../../src/report/actions.ts';
 import { binSteps } from '../../../../src/viewmodel/run/steps.ts';
 import { joinRepeats } from '../../../../webview/draw/minimap/drawBand.ts';
 import { labelPoint, layoutTraffic, nodeSize } from '../../../../webview/panels/run/trafficLayout.ts';

@@ -1,9 +1,12 @@
-// The words for what code did during a step of the program or of its critical path.
+// The words for what code did during a step of the program or of its critical path, or in a part of a sum.
 
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
-import type { Action } from '../../protocol/runStory.ts';
-import { displayName } from '../../text/displayName.ts';
-import { t, translatable } from '../../text/translate.ts';
+import { threadName } from '../analysis/threadNames.ts';
+import type { TimePart } from '../analysis/workload/timeParts.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { Action } from '../protocol/runStory.ts';
+import { displayName } from '../text/displayName.ts';
+import { t, translatable, translateText } from '../text/translate.ts';
 
 /** `{0}` is the name of a function or thread, and `{1}` the reason of a back-off, or a busy thread or function. `short` and `cost` default to the name. */
 interface Wording {
@@ -35,6 +38,7 @@ export type ActionKind =
   | 'ready'
   | 'stopped'
   | 'exit'
+  | 'unseen'
   | 'message';
 
 const wordings: Readonly<Record<ActionKind, Wording>> = {
@@ -110,6 +114,12 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     cost: translatable('a suspension (Ctrl+Z or SIGSTOP) of the process with {0}'),
   },
   exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },
+  unseen: {
+    state: 'waiting',
+    label: translatable('code and waits without records'),
+    short: translatable('no records'),
+    cost: translatable('code and waits without records'),
+  },
   message: {
     state: 'waiting',
     label: translatable('delivery of messages to {0}'),
@@ -134,4 +144,12 @@ export function createActions(): ActionOf {
     }
     return action;
   };
+}
+
+export function actionOfPart(trace: Trace, { kind, name, location, reason, longest }: TimePart): Action {
+  const thread = threadName(trace, longest.thread);
+  const isCode = kind === 'run' || kind === 'blocked';
+  const unnamed = isCode ? t('code of Node.js or a library') : thread;
+  const backOff = reason === undefined ? '' : translateText(reason);
+  return createActions()(kind, name || unnamed, location, kind === 'blocked' ? thread : backOff);
 }

@@ -1,0 +1,48 @@
+// Finds the code behind the times in which activities waited for a busy thread. Many can wait at once, and each stretch is still read once.
+
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { busyTime } from '../blocks/blocks.ts';
+import { stretchesIn, stretchesOf } from './stretches.ts';
+import type { TimeParts } from './timeParts.ts';
+
+export class Delays {
+  readonly #trace: Trace;
+  readonly #parts: TimeParts;
+  /** By row of the stretches: by how much the number of waiting activities changes there. */
+  readonly #changes = new Map<number, number>();
+
+  constructor(trace: Trace, parts: TimeParts) {
+    this.#trace = trace;
+    this.#parts = parts;
+  }
+
+  /** Returns how long the thread ran in that time. */
+  add(thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+    if (!(toNs > fromNs)) return 0;
+    const table = stretchesOf(this.#trace);
+    const { first, end } = stretchesIn(this.#trace, thread, fromNs, toNs);
+    if (first >= end) return 0;
+    const last = end - 1;
+    for (const row of first === last ? [first] : [first, last])
+      this.#parts.addCode('blocked', table.slice[row], Math.max(fromNs, table.fromNs[row]), Math.min(toNs, table.toNs[row]));
+    if (first + 1 < last) {
+      this.#changes.set(first + 1, (this.#changes.get(first + 1) ?? 0) + 1);
+      this.#changes.set(last, (this.#changes.get(last) ?? 0) - 1);
+    }
+    return busyTime(this.#trace, thread, fromNs, toNs);
+  }
+
+  /** Adds the stretches that lie wholly within delays. Call it once, after the last {@link add}. */
+  finish(): void {
+    const table = stretchesOf(this.#trace);
+    const rows = Uint32Array.from(this.#changes.keys()).sort();
+    let waiting = 0;
+    for (const [at, first] of rows.entries()) {
+      waiting += this.#changes.get(first)!;
+      for (let row = first; waiting > 0 && row < rows[at + 1]; row++)
+        this.#parts.addCode('blocked', table.slice[row], table.fromNs[row], table.toNs[row], waiting);
+    }
+  }
+}

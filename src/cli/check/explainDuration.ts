@@ -1,0 +1,29 @@
+// Finds what took the time of a run, by the cheapest means that gives what its report prints.
+
+import { criticalPath } from '../../analysis/path/criticalPath.ts';
+import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
+import { mayExplainRun } from '../../analysis/path/mayExplainRun.ts';
+import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
+import type { StepList } from '../../analysis/path/stepList.ts';
+import { computingThreadOf, partsOfComputing } from '../../analysis/workload/computingRun.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { detailOfStep } from './detailOfStep.ts';
+
+interface Explanation {
+  /** The critical path; null if it was not searched. */
+  readonly steps: StepList | null;
+  readonly path: readonly PathPart[];
+  /** For the outcome: the path, or the sums of a run that mostly computes. */
+  readonly parts: readonly PathPart[];
+}
+
+/** `isBrief`: the report prints only the largest part, and no path. */
+export function explainDuration(trace: Trace, isBrief: boolean): Explanation {
+  if (endsArbitrarily(trace) || (isBrief && !mayExplainRun(trace))) return { steps: null, path: [], parts: [] };
+  // With values, the outcome names a call by its inputs, which it finds on the path.
+  const thread = isBrief && trace.values === undefined ? computingThreadOf(trace) : -1;
+  if (thread >= 0) return { steps: null, path: [], parts: partsOfComputing(trace, thread, (step) => detailOfStep(trace, step)) };
+  const steps = criticalPath(trace);
+  const path = condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
+  return { steps, path, parts: path };
+}
