@@ -36,7 +36,7 @@ const countRecorded = oncePerTrace((spans: SpanTable): readonly ServedCount[] =>
   return [...counts.values()];
 });
 
-/** The requests, jobs, handlers and tests that have a lane, and have not ended. Only the kinds that the run has. */
+/** The requests, jobs, handlers and tests that have not ended, or whose client has gone. Only the kinds that the run has. */
 export const countOpen: (spans: SpanTable) => readonly OpenCount[] = oncePerTrace((spans: SpanTable) => {
   const counts = new Map((['test', ...servedKinds] as const).map((kind) => [spanCode[kind], { kind, count: 0 }]));
   for (let span = 0; span < spans.count; span++) {

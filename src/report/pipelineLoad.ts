@@ -13,11 +13,10 @@ const minShareOfRun = 0.25;
 
 /** Null unless the run has such a pipeline. */
 export function describePipeline(trace: Trace): Workload | null {
-  const pipeline = longestPipelineOf(trace);
+  const pipeline = longestPipelineOf(trace, trace.header.durationNs * minShareOfRun);
   if (pipeline === null) return null;
   const { stages, thread, fromNs, toNs } = pipeline;
   const ns = toNs - fromNs;
-  if (ns < trace.header.durationNs * minShareOfRun) return null;
 
   const rows = stages.map((stage): ShareRow => {
     const { location, busyNs, heldNs } = stage;

@@ -110,7 +110,7 @@ function describePool(trace: Trace, pool: Pool): Workload {
   const loads = pool.workers.map((worker) => loadOfThread(trace, worker, pool)).sort((a, b) => b.busyNs - a.busyNs);
   const duration = formatDuration(lengthOf(pool));
   const summary = t(
-    'During the {0} of its work, the pool of {1} workers was busy between {2} ({3}) and {4} ({5}) of the time.',
+    'In the {0} from the first job to the last, the {1} workers were busy between {2} ({3}) and {4} ({5}) of the time.',
     duration,
     formatCount(loads.length),
     ...[loads.at(-1)!, loads[0]].flatMap((load) => [formatPercent(busyShare(load)), threadName(trace, load.thread)]),

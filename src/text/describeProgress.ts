@@ -12,7 +12,7 @@ export interface Progress {
   readonly open?: readonly { readonly kind: CountedKind; readonly count: number }[] | undefined;
 }
 
-/** Counts those in progress too, as the lanes and the table do: `3 requests so far, 2 in progress`. Null if there are none. */
+/** Counts the unfinished ones too, as the lanes and the table do: `3 requests so far, 2 unfinished`. Null if there are none. */
 export function describeProgress({ tests, served, open = [] }: Progress, isComplete: boolean): string | null {
   const hasTests = tests > 0 || open.some(({ kind }) => kind === 'test');
   const isCounted = ({ kind }: Progress['served'][number]): boolean => (kind === 'test') === hasTests;
@@ -24,5 +24,5 @@ export function describeProgress({ tests, served, open = [] }: Progress, isCompl
   if (totals.length === 0) return null;
   const progress = isComplete ? t('{0} so far', countOfKinds(totals)) : t('At least {0} so far', countOfKinds(totals));
   const openCount = sumOf(open.filter(isCounted), ({ count }) => count);
-  return openCount === 0 ? progress : t('{0}, {1} in progress', progress, formatCount(openCount));
+  return openCount === 0 ? progress : t('{0}, {1} unfinished', progress, formatCount(openCount));
 }

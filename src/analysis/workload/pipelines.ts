@@ -1,9 +1,6 @@
 // Finds the chains of piped streams, and says for each stage how long it was busy, idle, or held up by the next one.
-//
-// The tracer reads the state of a stream between callbacks, so states show asynchronous work. Synchronous work is in the slices of the
-// stream's methods.
 
-import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { sumOf } from '../../model/sumOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -16,6 +13,7 @@ import { byThread, observationsOf } from '../observations.ts';
 import { recordedThingsOf } from '../things/recordedThings.ts';
 import type { Thing } from '../things/thing.ts';
 import { findStageMethods, type StageMethods } from './stageMethods.ts';
+import { timeOfStage } from './stageTime.ts';
 
 export interface Stage {
   /** Of its variable or its class. */
@@ -34,10 +32,13 @@ export interface Pipeline extends TimeRange {
   readonly stages: readonly Stage[];
 }
 
-type StateChange = Observation<'stageState'>;
+type PipeFact = Observation<'streamPiped' | 'stageState'>;
 
-/** The one that lasted longest; null if there is none. Two streams of Node.js alone, as in `child.stdout.pipe(file)`, don't count. */
-export function longestPipelineOf(trace: Trace): Pipeline | null {
+/** As a share of the pipeline's time. */
+const maxOtherWork = 0.1;
+
+/** The one that lasted longest; null if none lasted `minNs`. Two streams of Node.js alone, as in `child.stdout.pipe(file)`, don't count. */
+export function longestPipelineOf(trace: Trace, minNs: Nanoseconds): Pipeline | null {
   const facts = byThread(trace, observationsOf(trace, 'streamPiped', 'stageState'));
   if (facts.size === 0) return null;
   const streams = Map.groupBy(
@@ -45,16 +46,12 @@ export function longestPipelineOf(trace: Trace): Pipeline | null {
     ({ thread }) => thread,
   );
   const chains = [...facts].flatMap(([thread, rows]) => chainsOf(trace, streams.get(thread) ?? [], rows));
-  for (const chain of chains.sort((a, b) => lengthOf(b) - lengthOf(a))) {
+  const finders = new Map<ThreadIndex, ReturnType<typeof findStageMethods>>();
+  for (const chain of chains.filter((each) => lengthOf(each) >= minNs).sort((a, b) => lengthOf(b) - lengthOf(a))) {
     const { thread } = chain.streams[0];
-    const methods = findStageMethods(trace, thread, streams.get(thread)!);
-    if (chain.streams.length < 3 && !chain.streams.some((stream) => methods(stream) !== undefined)) continue;
-    const changes = Map.groupBy(
-      facts.get(thread)!.filter((row) => row.kind === 'stageState'),
-      ({ thing }) => thing,
-    );
-    const stages = chain.streams.map((stream) => stageOf(trace, stream, chain, changes.get(stream.id!) ?? [], methods(stream)));
-    return { thread, fromNs: chain.fromNs, toNs: chain.toNs, stages };
+    const methods = chain.streams.map(entryOf(finders, thread, () => findStageMethods(trace, thread, streams.get(thread)!)));
+    if (chain.streams.length < 3 && methods.every((own) => own === undefined)) continue;
+    return { thread, fromNs: chain.fromNs, toNs: chain.toNs, stages: stagesOf(trace, chain, methods, facts.get(thread)!) };
   }
   return null;
 }
@@ -64,7 +61,7 @@ interface Chain extends TimeRange {
 }
 
 /** Of a stream with several targets, a chain follows the first. */
-function chainsOf(trace: Trace, streams: readonly Thing[], rows: readonly Observation<'streamPiped' | 'stageState'>[]): readonly Chain[] {
+function chainsOf(trace: Trace, streams: readonly Thing[], rows: readonly PipeFact[]): readonly Chain[] {
   const byId = new Map(streams.map((stream) => [stream.id, stream]));
   const pipes = rows.filter((row) => row.kind === 'streamPiped').filter(({ thing, target }) => byId.has(thing) && byId.has(target));
   const bySource = Map.groupBy(pipes, ({ thing }) => thing);
@@ -94,39 +91,25 @@ function endOf({ header, threads }: Trace, streams: readonly Thing[]): Nanosecon
   return last?.timeNs ?? (threads[streams[0].thread].endNs || header.durationNs);
 }
 
-function stageOf(trace: Trace, stream: Thing, range: TimeRange, changes: readonly StateChange[], methods: StageMethods | undefined): Stage {
-  const periodsOf = (wanted: StateChange['state']): TimeRange[] =>
-    changes.flatMap(({ state, timeNs }, at) => {
-      const period = clip({ fromNs: timeNs, toNs: changes[at + 1]?.timeNs ?? range.toNs }, range);
-      return state === wanted && lengthOf(period) > 0 ? [period] : [];
-    });
-  const busy = periodsOf('busy');
-  const held = periodsOf('held');
-  const running = methods?.running.map((each) => clip(each, range)) ?? [];
-  const runningNs = sumOf(running, lengthOf);
-  // Code of Node.js or a package has no slices of its own. It is only known to be little if the thread has run little.
-  const mayRunUnseen = methods === undefined && 2 * busyTime(trace, stream.thread, range.fromNs, range.toNs) > lengthOf(range);
-  return {
-    name: methods?.owner ?? stream.name,
-    location: stream.location,
-    busyNs: sumOf(busy, lengthOf) + runningNs - overlapOf(running, busy),
-    heldNs: sumOf(held, lengthOf) - overlapOf(running, held),
-    isLowerBound: mayRunUnseen || methods?.isIncomplete === true,
-  };
-}
-
-/** `periods` are in order of time, and don't overlap each other. */
-function overlapOf(ranges: readonly TimeRange[], periods: readonly TimeRange[]): Nanoseconds {
-  let ns = 0;
-  for (const range of ranges) {
-    const first = countBefore(periods.length, (at) => periods[at].toNs <= range.fromNs);
-    for (let at = first; at < periods.length && periods[at].fromNs < range.toNs; at++) ns += lengthOf(clip(periods[at], range));
-  }
-  return ns;
-}
-
-function clip(range: TimeRange, bounds: TimeRange): TimeRange {
-  return { fromNs: Math.max(range.fromNs, bounds.fromNs), toNs: Math.min(range.toNs, bounds.toNs) };
+function stagesOf(trace: Trace, chain: Chain, methods: readonly (StageMethods | undefined)[], rows: readonly PipeFact[]): readonly Stage[] {
+  const { thread } = chain.streams[0];
+  // Code of Node.js or a package has no slices of its own. It is only known to be little if the thread has run little else.
+  const ofMethodsNs = sumOf(
+    methods.flatMap((own) => own?.running ?? []),
+    lengthOf,
+  );
+  const hasOtherWork = busyTime(trace, thread, chain.fromNs, chain.toNs) - ofMethodsNs > lengthOf(chain) * maxOtherWork;
+  return chain.streams.map((stream, at) => {
+    const own = methods[at];
+    const ofOthers = methods.flatMap((other) => (other === own ? [] : (other?.running ?? []))).sort((a, b) => a.fromNs - b.fromNs);
+    const changes = rows.filter((row) => row.kind === 'stageState').filter(({ thing }) => thing === stream.id);
+    return {
+      name: own?.owner ?? stream.name,
+      location: stream.location,
+      ...timeOfStage(trace, { thread, changes, startsNs: own?.startsNs ?? [], running: own?.running ?? [], ofOthers }, chain),
+      isLowerBound: own === undefined ? hasOtherWork : own.isIncomplete,
+    };
+  });
 }
 
 function lengthOf({ fromNs, toNs }: TimeRange): Nanoseconds {

@@ -15,6 +15,7 @@ export interface StageMethods {
   readonly owner: string | undefined;
   /** Without the calls of the next stages within them. */
   readonly running: readonly TimeRange[];
+  readonly startsNs: readonly number[];
   /** Set if some calls have no records, or several streams share the methods. */
   readonly isIncomplete: boolean;
 }
@@ -43,7 +44,8 @@ export function findStageMethods(
     const isShared = own.some((method) => method.streams.length > 1);
     return {
       owner: own[0].owner,
-      running: isShared ? [] : own.flatMap(({ running }) => running),
+      running: isShared ? [] : own.flatMap(({ running }) => running).sort((a, b) => a.fromNs - b.fromNs),
+      startsNs: isShared ? [] : own.flatMap(({ startsNs }) => startsNs).sort((a, b) => a - b),
       isIncomplete: isShared || own.some(hasMetBudget),
     };
   };

@@ -1,6 +1,6 @@
 // Reads the state of three families of streams: those of Node.js and its copies (readable-stream, through2), streamx and minipass.
 
-import type { StageState, ThingStep } from '../../model/kinds/thingKinds.ts';
+import type { ThingStep } from '../../model/kinds/thingKinds.ts';
 import { dataProperty, definerOf, getSymbolProperty } from '../base/properties.ts';
 import {
   closed,
@@ -55,17 +55,6 @@ function stateOfNodeStream(stream: object): ResourceState {
   const buffer = step === 'writing' ? input : step === 'unread' || step === 'paused' ? output : undefined;
   const obstacle = input === undefined || input.finished ? 'done' : input.writing ? obstacleOfWrite(stream, input, output) : 'none';
   return { step, amount: buffer === undefined || buffer.objectMode ? 0 : buffer.length, obstacle, backlog: input?.length ?? 0 };
-}
-
-/** For a stream of Node.js in a pipeline. Other families count as idle. */
-export function stateOfStage(stream: object): StageState {
-  const output = streamState(stream, '_readableState');
-  const input = streamState(stream, '_writableState');
-  // A transform stream keeps the callback of its last write until its output is read.
-  if (typeof getSymbolProperty(stream, 'kCallback') === 'function') return 'held';
-  if (input?.writing || (input === undefined && output?.reading)) return 'busy';
-  const isFull = output !== undefined && output.length > 0 && (output.length >= output.highWaterMark || output.ended);
-  return isFull && output.flowing === false ? 'held' : 'idle';
 }
 
 function stepOfOutput(stream: object, output: StreamState | undefined): ThingStep | undefined {

@@ -48,6 +48,8 @@ export class RecordedResources {
   readonly own: OwnResources = new OwnResources();
   /** Is called at the end of each callback, and before each one for the sake of the promise reactions that have run in between. */
   betweenCallbacks: (() => void) | undefined;
+  /** Is called before each callback that the event loop starts, while the clock still has the end of the previous one. */
+  beforeTurn: (() => void) | undefined;
   follower: ResourceFollower | undefined;
   /** Async id of the newest resource that the tracer did not create itself. */
   lastAsyncId = 0;
@@ -211,6 +213,7 @@ export class RecordedResources {
     const lastActive = clock.time;
     this.betweenCallbacks?.();
     const isKnownTick = this.#ticks.take(asyncId);
+    if (this.beforeTurn !== undefined && !isKnownTick && this.depth === 0) this.beforeTurn();
     // A known tick was queued before the last callback ended, so the event loop has not waited in between.
     if (isKnownTick) clock.now(ranSinceReading.microtasks);
     else clock.read();

@@ -53,7 +53,7 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const [waited] = calls.flatMap((call) => longestWait(index, call, bar)).sort(longestFirst);
   const isMostlyBlocked = blocked !== undefined && (waited === undefined || 2 * spanOf(blocked) > spanOf(waited));
   const waiting = isMostlyBlocked ? blocked : waited;
-  const running = isDetailed(trace) ? largestCode(trace, span) : undefined;
+  const running = isDetailed(trace) || calls.length > 0 ? largestCode(trace, span) : undefined;
   const part = running ?? waiting;
   return part === undefined ? { bar, text: '' } : { bar, text: part.text, part: { fromNs: part.fromNs, toNs: part.toNs } };
 }

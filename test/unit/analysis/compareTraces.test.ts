@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
+import { nameOfRunSteps } from '../../../src/analysis/diff/describeStep.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
@@ -78,6 +79,18 @@ describe('a comparison', () => {
     expect(compare(returning, slow).filter((text) => text.includes('it waited'))).toEqual([
       expect.stringMatching(/^In B, g waited 200 ms at app.ts:12/),
     ]);
+  });
+
+  it('says that the time of several waits is their sum', () => {
+    const calls = (pause: string) => `enter(f) await(f)${pause}resume(f) await(f)${pause}${finish('f')}`;
+    expect(compare(calls(' '), calls(' '.repeat(200_000)))).toContainEqual(
+      expect.stringMatching(/^In B, f waited 2 times at app.ts:\d+, for 400 ms in total\. In A, it waited .* in total\.$/),
+    );
+  });
+
+  it('names each of the requests that it counts together', () => {
+    const steps = ['GET /products/1', 'GET /products/9'].map((name) => ({ kind: 'request', name }));
+    expect(translateText(nameOfRunSteps(steps))).toBe('GET /products/1 or GET /products/9');
   });
 
   it('reports a finding that has gone', () => {

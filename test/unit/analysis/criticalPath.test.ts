@@ -58,16 +58,19 @@ describe('criticalPath', () => {
     ['most of the run', 400e6, 60, true],
     ['a long callback', 900e6, 1, true],
     ['only short callbacks of the smaller part of the run', 900e6, 60, false],
-  ])('is in the report of run if the excerpt has %s, and CPU samples are offered either way', (_part, fromNs, count, hasPath) => {
-    const work = `resume(f) a1${idle(600 / count)}await(f) `.repeat(count);
-    const segments = segmentsFromText(`A: enter(f) await(f)${idle(901)}${work}resume(f) exit(f) exit`);
-    const ended = { ...normalExit, atNs: 1505e6 };
-    const trace = replay({ ...testManifest, ended, excerpt: { fromNs, toNs: ended.atNs, runNs: ended.atNs } }, segments);
-    const [brief, whole] = [true, false].map((isBrief) => createCheckReport(trace, null, { isBrief }));
-    expect([brief.criticalPath.length > 0, brief.outcome.includes('of which')]).toEqual([hasPath, hasPath]);
-    expect([whole.criticalPath.length > 0, extentOfPath(whole)]).toEqual([true, expect.stringContaining('only its last')]);
-    expect(brief.profileOffer).toContain('This part of the run mostly uses the CPU');
-  });
+  ])(
+    'is not searched for the report of a run that computes, whose sums explain it if the excerpt has %s',
+    (_part, fromNs, count, isExplained) => {
+      const work = `resume(f) a1${idle(600 / count)}await(f) `.repeat(count);
+      const segments = segmentsFromText(`A: enter(f) await(f)${idle(901)}${work}resume(f) exit(f) exit`);
+      const ended = { ...normalExit, atNs: 1505e6 };
+      const trace = replay({ ...testManifest, ended, excerpt: { fromNs, toNs: ended.atNs, runNs: ended.atNs } }, segments);
+      const [brief, whole] = [true, false].map((isBrief) => createCheckReport(trace, null, { isBrief }));
+      expect([brief.criticalPath.length > 0, brief.outcome.includes('of which')]).toEqual([false, isExplained]);
+      expect([whole.criticalPath.length > 0, extentOfPath(whole)]).toEqual([true, expect.stringContaining('only its last')]);
+      expect(brief.profileOffer).toContain('This part of the run mostly uses the CPU');
+    },
+  );
 
   it('is not called cut if it starts with the run', () => {
     expect(extentOfPath(createCheckReport(traceFromText('A: a1 a2 exit', normalExit), null))).toBe('');

@@ -140,6 +140,8 @@ describe('a server under load', () => {
   ] as const)('after %s, with %d omitted requests, lacks a critical path: %s', (level, omitted, expected) => {
     const trace = traceOf((records) => {
       records.activityStart(1 * ms, 1, request, 'GET /');
+      // Its client is traced. A server of other clients never has a path.
+      records.activityStart(1 * ms, 2, codeOf(spanKinds, 'outgoing'), 'GET /');
       endRequest(records, 1, 2);
       if (omitted > 0) records.observation(3 * ms, codeOf(observationKinds, 'omittedRequests'), 0, [omitted, 0]);
     }, level);

@@ -16,6 +16,16 @@ it.for([
   );
 });
 
+it.for([
+  ['overlap', 'gone'],
+  ['call', 'not seen again'],
+] as const)('in a server that still runs, a race whose function has had the condition "%s" is "%s"', ([condition, words]) => {
+  const exercised = [{ file: race.file, name: race.name, condition }];
+  expect(describeChanges([{ ...race, recursWith: 'overlap' }], { findings: [], extent: 'running', exercised })).toBe(
+    `Since the last run · ${words}: read-await-write in reserve`,
+  );
+});
+
 it('counts the findings of one function, and says nothing if there never were any', () => {
   expect(describeChanges([race, race], { findings: [race], extent: 'whole' })).toBe(
     'Since the last run · gone: read-await-write in reserve',

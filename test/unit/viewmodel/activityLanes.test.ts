@@ -46,8 +46,11 @@ const orders = traceOf((records) => {
   serve(records, { id: 2, atMs: 200, calls: [...Array(12).fill(['itemsOf', 2]), ['rate', 900]] });
 });
 
-it('a request has a lane with its status, its duration and its longest wait', () => {
-  expect(linesOf(layoutOf(orders))).toEqual(['GET /1 | 200 | 1.00 ms', 'GET /2 | 200 | 925 ms | await rate()  900 ms']);
+it('a request has a lane with its status, its duration and its largest part, which can be code', () => {
+  expect(linesOf(layoutOf(orders))).toEqual([
+    'GET /1 | 200 | 1.00 ms | handle ran  1.00 ms',
+    'GET /2 | 200 | 925 ms | await rate()  900 ms',
+  ]);
 });
 
 it('a lane unfolds into its calls, of which equal ones in a row share a lane that unfolds too', () => {
@@ -74,7 +77,7 @@ it('failed tests come first with their error, however many tests follow them', (
   expect(linesOf(layoutOf(suite)).slice(0, 3)).toEqual([
     '200 of 300 | The table also lists the requests that have no lane.',
     'test 7 | failed | 1.00 ms | expected 1 to be 2',
-    'test 102 | succeeded | 1.00 ms',
+    'test 102 | succeeded | 1.00 ms | handle ran  1.00 ms',
   ]);
 });
 
@@ -82,7 +85,7 @@ it('only the latest requests have a lane, and the list says so', () => {
   const lines = linesOf(layoutOf(serverOf(1000)));
   expect([lines.length, lines[0], lines.at(-1)]).toEqual([
     201,
-    'GET /801 | 200 | 1.00 ms',
+    'GET /801 | 200 | 1.00 ms | handle ran  1.00 ms',
     '200 of 1,000 | The table also lists the requests that have no lane.',
   ]);
 });
@@ -136,7 +139,7 @@ it('a request that is read right after a stall has only a least duration, unlike
   });
   expect(linesOf(layoutOf(trace))).toEqual([
     'GET /1 | 200 | ≥ 1.00 ms | may have waited up to 200 ms for the blocked event loop',
-    'GET /2 | 200 | 1.00 ms',
+    'GET /2 | 200 | 1.00 ms | handle ran  1.00 ms',
   ]);
   const source = sourceOfTrace(trace);
   const { rows } = await source.activities({ kind: null, onlyFailed: false, filter: '', sort: 'start', isDescending: false }, 0, 2);

@@ -41,7 +41,6 @@ The rule checks the slowest completed requests of each route, and tests that pas
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../reference/services.md) if the thread polled its sockets and found no reply for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
-  recursWith: 'call',
   isAboutTime: true,
   thresholds,
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),

@@ -1,6 +1,6 @@
 // Records the history of a stream, a child process or a list of listeners: the line that made it, what is done to it, and its state.
 
-import type { StageState, ThingKind, ThingStep } from '../../../model/kinds/thingKinds.ts';
+import type { ThingKind, ThingStep } from '../../../model/kinds/thingKinds.ts';
 import type { Part } from '../../base/guard.ts';
 import { createObject } from '../../base/intrinsics.ts';
 import { classNameOf } from '../../base/properties.ts';
@@ -8,7 +8,6 @@ import { countLackingLine, refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Resource, Watch } from '../../resources/resource.ts';
 import { closed, idle, type ReadState, type ResourceState } from '../../resources/states.ts';
-import { stateOfStage } from '../../resources/streamStates.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { nameEvent } from '../messages/names/naming.ts';
 
@@ -31,8 +30,6 @@ export class History implements Watch {
   #writes = 0;
   #isDescribed = false;
   #lacksLine = false;
-  /** Undefined unless it is a piped stream. */
-  #stage: StageState | undefined;
   /** Each request is passed to a listener, so that counts as a touch only if the stream lasts. */
   #recordHandOver: (() => void) | undefined;
   hasBeenRead = false;
@@ -42,6 +39,11 @@ export class History implements Watch {
     this.#resource = resource;
     this.#kind = kind;
     this.#read = read;
+  }
+
+  /** Whether its resource has records. */
+  get isDescribed(): boolean {
+    return this.#isDescribed;
   }
 
   /** `event`: the name of the event, for a list of listeners. */
@@ -96,15 +98,6 @@ export class History implements Watch {
     if (this.#isDescribed && !hasEnded) this.#tracer.registry.holdUntilRead(this.#resource, subject);
   }
 
-  /** From now on, both streams record their states as stages of a pipeline. */
-  pipeTo(target: History): void {
-    const { recorder } = this.#tracer;
-    if (!this.#isDescribed || !target.#isDescribed || !recorder.hasFullDetail) return;
-    this.#stage ??= 'idle';
-    target.#stage ??= 'idle';
-    recorder.observe('streamPiped', 0, { thing: this.#resource.id, target: target.#resource.id });
-  }
-
   /** `emitter` is about to pass the subject to the listener from `frame`. */
   handOver(frame: Frame, event: string, emitter: Resource): void {
     const record = (): void => {
@@ -132,15 +125,9 @@ export class History implements Watch {
     }
     // No report lists a stream that only a library has written to and not ended.
     this.#lacksLine = countLackingLine(this.#lacksLine, isLasting && !this.#isDescribed && state.step !== 'unended');
-    if (this.#stage !== undefined) this.#recordStage(state === closed ? 'idle' : stateOfStage(subject!));
     if (this.#isDescribed) this.#recordState(state);
     else if (state === closed) this.#state = closed;
     return state !== closed;
-  }
-
-  #recordStage(state: StageState): void {
-    if (state !== this.#stage) this.#tracer.recorder.observe('stageState', 0, { thing: this.#resource.id, state }, true);
-    this.#stage = state;
   }
 
   #recordState(state: ResourceState): void {

@@ -16,6 +16,7 @@ import { stateOfWebStream } from '../../resources/webStreamStates.ts';
 import { classOf } from '../../sources/emitterClasses.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { History, historyOf, omit } from './history.ts';
+import { StageStates } from './stageStates.ts';
 
 const stepsByEvent: Readonly<Record<string, ThingStep | undefined>> = Object.assign(Object.create(null), {
   end: 'endOfData',
@@ -36,6 +37,7 @@ export const streamHistory: Feature = {
   start(tracer) {
     const { registry, stacks } = tracer;
     const omitted = new SafeWeakMap<EmitterClass, true>();
+    const stages = new StageStates(tracer);
     const recordCall = (resource: Resource | undefined, subject: object, step: ThingStep, detail?: string): void => {
       const history = historyOf(resource);
       if (history?.takes(step)) history.step(step, stacks.capture(classOf(subject).called.of(step))?.[0], detail);
@@ -55,9 +57,9 @@ export const streamHistory: Feature = {
       piping(source, target) {
         recordCall(registry.of(source), source, 'pipe');
         recordCall(registry.of(target), target, 'pipe', 'target');
-        const next = historyOf(registry.of(target));
-        if (next !== undefined) historyOf(registry.of(source))?.pipeTo(next);
+        stages.pipe(source, target);
       },
+      statesRead: stages.read,
       emitting(resource, emitter, event, args) {
         const history = historyOf(resource);
         recordEvent(history, emitter, event, args[2]);
