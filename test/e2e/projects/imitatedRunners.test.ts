@@ -26,6 +26,7 @@ module.exports = (version, filename) => {
   const dispatch = (name, test) => handlers.forEach((handler) => handler({ name, test }, state));
   for (const test of tests) {
     state.currentlyRunningTest = test;
+    dispatch('test_start', test);
     if (!test.mode) dispatch('test_started', test);
     try { if (!test.mode) test.body(); } catch (error) { test.errors.push([error, test.definition]); }
     dispatch('test_done', test);
@@ -54,6 +55,7 @@ const files = {
       run({ all }) {
         for (const each of all) {
           each.titlePath = () => ['mocha', each.title];
+          if (!each.fn) { this.emit('pending', each); continue; }
           if (each.type === 'test') this.emit('test', each);
           try { each.fn(); this.emit('pass', each); } catch (error) { this.fail(each, error ?? new Error('Timeout')); }
         }
@@ -69,7 +71,8 @@ const files = {
     it('throws', () => {
       throw new Error('wrong'); });
     it('is late', () => { throw undefined; });
-    after(() => { throw undefined; });`,
+    after(() => { throw undefined; });
+    it('is skipped');`,
 
   'node_modules/ava/package.json': { type: 'module' },
   'node_modules/ava/lib/test.js': 'export default class { timeout() {} callFn() { this.body(this); } }',
@@ -137,11 +140,11 @@ beforeAll(async () => {
   ({ trace } = loadTrace(ending.trace));
 });
 
-it('each test has its outcome, and a skipped one is left out', () => {
+it('each test has its outcome, also a skipped one', () => {
   expect(outcomesOf(trace)).toEqual([
     ...['ava differs: failed', 'ava is fixed: failed', 'ava passes: succeeded'],
     ...['jest29', 'jest30', 'mocha'].flatMap((name) =>
-      ['is late: failed', 'passes: succeeded', 'throws: failed'].map((test) => `${name} › ${test}`),
+      ['is late: failed', 'is skipped: skipped', 'passes: succeeded', 'throws: failed'].map((test) => `${name} › ${test}`),
     ),
     ...['playwright › fails: failed', 'playwright › is flaky: retried', 'playwright › passes: succeeded'],
     ...['tap differs: failed', 'tap is late: failed', 'tap passes: succeeded', 'tap throws: failed'],

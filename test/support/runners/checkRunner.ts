@@ -33,7 +33,9 @@ const dayNs = 24 * 3600e9;
 /** `packages`: the folder whose node_modules contains the runner. @throws AssertionError */
 export async function checkRunner(setup: Setup, packages: string, node: string = process.execPath): Promise<void> {
   const trace = await compareRuns(setup, packages, node);
-  assert.deepEqual(outcomesOf(trace), [...shopTests, ...(setup.hasFeatures ? featureTests : [])].sort());
+  // Playwright sends no skipped test to a worker.
+  const skipped = setup.args[0].includes('playwright') ? [] : ['shop › is skipped: skipped'];
+  assert.deepEqual(outcomesOf(trace), [...shopTests, ...skipped, ...(setup.hasFeatures ? featureTests : [])].sort());
   if (setup.options !== undefined) assertProbed(trace, 'shop.ts');
   const workers = testsOf(trace)
     .map((test) => trace.spans.thread[test])

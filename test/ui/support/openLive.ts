@@ -33,8 +33,8 @@ export async function buildLivePage(folder: string): Promise<string> {
   return file;
 }
 
-export async function openLive(fixture: UiFixture, file: string, live: LiveTrace): Promise<OpenLivePage> {
-  const { page, pageErrors } = await fixture.newPage({ viewport: { width: 1000, height: 760 } });
+export async function openLive(fixture: UiFixture, file: string, live: LiveTrace, options = {}): Promise<OpenLivePage> {
+  const { page, pageErrors } = await fixture.newPage({ viewport: { width: 1000, height: 760 }, ...options });
   let deliver: (message: unknown) => void = () => undefined;
   serve(
     {

@@ -51,13 +51,17 @@ export function watchJest(globals: object, tests: TestRecorder): void {
   const state = getSymbolProperty(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
   if (state !== undefined) watchAfterAll(state.unhandledErrors, globals, tests);
   const handlers: Handler[] | undefined = Reflect.get(globals, Symbol.for('EVENT_HANDLERS'));
-  if (handlers !== undefined) return watchEvents(handlers, { test_started: start, test_done: endIfFailed }, end);
+  const skip = (test: JestTest): void => {
+    if (isSkipped(test) && matchesPattern(test, state?.testNamePattern)) tests.skip(titlesOf(test));
+  };
+  if (handlers !== undefined) return watchEvents(handlers, { test_start: skip, test_started: start, test_done: endIfFailed }, end);
   // Jest 29 keeps its handlers private.
   if (state === undefined) return;
   observeProperty(state, 'currentlyRunningTest', (test, previous) => {
     if (previous) endIfFailed(previous);
     if (previous && tests.isRunning(previous)) test ? end(previous) : whenErrorsAreFinal(previous, end);
     if (test && isSelected(test, state)) start(test);
+    else if (test) skip(test);
   });
 }
 
@@ -121,7 +125,11 @@ function watchEvents(handlers: Handler[], listeners: Readonly<Record<string, Lis
 
 function isSelected(test: JestTest, { hasFocusedTests, testNamePattern }: JestState): boolean {
   if (isSkipped(test) || (hasFocusedTests && test.mode === undefined)) return false;
-  return testNamePattern?.test(titlesOf(test).join(' ')) ?? true;
+  return matchesPattern(test, testNamePattern);
+}
+
+function matchesPattern(test: JestTest, pattern: JestState['testNamePattern']): boolean {
+  return pattern?.test(titlesOf(test).join(' ')) ?? true;
 }
 
 function isSkipped({ mode, parent }: Block): boolean {

@@ -69,7 +69,9 @@ function listenTo(runner: EventEmitter, tests: TestRecorder): void {
       guarded('tests', () => {
         const error = unfiltered.get(reported) ?? reported;
         const definition = runnable.fn && definitions.get(runnable.fn);
-        if (runnable.type !== 'hook') tests.end(runnable, outcome, error);
+        // A test that is skipped in its definition has no other event.
+        if (outcome === 'skipped' && runnable.type === 'test' && runnable !== current) tests.skip(runnable.titlePath());
+        else if (runnable.type !== 'hook') tests.end(runnable, outcome, error);
         // After a `beforeEach` hook has failed, its test has no further events.
         else if (current && tests.isRunning(current)) {
           if (outcome === 'failed') tests.locate(current.titlePath(), definition);

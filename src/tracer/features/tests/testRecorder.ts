@@ -79,6 +79,12 @@ export class TestRecorder {
     this.#recorder.flush();
   }
 
+  /** For a test that its source skips. Those that a filter leaves out get no record. */
+  skip(titles: readonly string[]): void {
+    this.#recorder.endActivity(this.#recorder.startActivity('test', nameOf(titles)), { outcome: 'skipped' });
+    this.#recorder.flush();
+  }
+
   /** For a runner that calls the function of a test right after {@link start}: to be called when that has returned. */
   returned(): void {
     this.#recorder.observe('testReturned', 0, {});

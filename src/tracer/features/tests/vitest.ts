@@ -7,6 +7,7 @@ import type { TestRecorder } from './testRecorder.ts';
 interface VitestTask {
   readonly type: string;
   readonly name: string;
+  readonly mode?: string;
   readonly suite?: VitestTask;
   /** Only a file has it. */
   readonly filepath?: string;
@@ -25,10 +26,11 @@ interface VitestTask {
 const outcomes: Readonly<Record<string, ActivityOutcome>> = { pass: 'succeeded', fail: 'failed', skip: 'skipped' };
 
 const reported = new WeakSet<VitestTask>();
+const searched = new WeakSet<VitestTask>();
 
 /** Vitest assigns a test to `current` when it starts, its suite when it has ended, and nothing after the last file. */
 export function watchVitest(globals: object, tests: TestRecorder): void {
-  const worker: { current?: VitestTask } | undefined = Reflect.get(globals, '__vitest_worker__');
+  const worker: { current?: VitestTask; config?: { testNamePattern?: unknown } } | undefined = Reflect.get(globals, '__vitest_worker__');
   if (worker === undefined) return;
   const running = new Set<VitestTask>();
   const suites = new Set<VitestTask>();
@@ -46,10 +48,20 @@ export function watchVitest(globals: object, tests: TestRecorder): void {
     for (const suite of suites) if (reportSuite(suite, tests)) suites.delete(suite);
     tests.setFinished(task === undefined);
     tests.enterFile(task?.filepath ?? task?.file?.filepath);
+    // A pattern marks all other tests as skipped.
+    if (task?.type === 'suite' && !worker.config?.testNamePattern) recordSkipped(task, tests);
     if (task?.type !== 'test') return;
     running.add(task);
     tests.start(task, titlesOf(task));
   });
+}
+
+/** Vitest never assigns a skipped test to `current`. A file has no tasks while it is collected. */
+function recordSkipped(task: VitestTask, tests: TestRecorder): void {
+  if (searched.has(task) || task.tasks?.length === 0) return;
+  searched.add(task);
+  for (const each of task.tasks ?? []) recordSkipped(each, tests);
+  if (task.type === 'test' && (task.mode === 'skip' || task.mode === 'todo')) tests.skip(titlesOf(task));
 }
 
 /** Reports the first error of the suite itself. Returns whether it has ended. */
