@@ -61,8 +61,8 @@ export interface RunStory extends RangeStory {
   readonly workload?: Workload & { readonly hues: readonly number[] };
   /** Only of a server, for comparing its findings with those of an earlier run. */
   readonly exercised?: readonly ExercisedFunction[];
-  /** The findings of the starts that a watcher has replaced, and how many of them the latest start shows to be gone. Absent if there are none. */
-  readonly earlierStarts?: FindingList & { readonly goneCount: number };
+  /** The findings of the starts that a watcher has replaced, and how many of them the latest start shows to be gone, or only lacks. Absent if there are none. */
+  readonly earlierStarts?: FindingList & { readonly goneCount: number; readonly unseenCount: number };
   readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;
   /** The sentence to show if there are no findings. */
   readonly noFindings: string;

@@ -25,3 +25,13 @@ export function hasRecurred(exercised: readonly ExercisedFunction[], { file, nam
   const candidates = exercised.filter((each) => each.file === file && each.name === name);
   return candidates.some(({ condition }) => recursWith === 'call' || condition === 'overlap');
 }
+
+/** Of the findings whose evidence is all in earlier starts. One with further occurrences may have some in the latest start too. */
+export function countAbsent(
+  findings: readonly Finding[],
+  exercised: readonly ExercisedFunction[],
+): Record<'goneCount' | 'unseenCount', number> {
+  const absent = findings.filter(({ isOfLastRestart, count, evidence }) => isOfLastRestart || count <= evidence.length);
+  const goneCount = absent.filter((finding) => hasRecurred(exercised, nameFinding(finding))).length;
+  return { goneCount, unseenCount: absent.length - goneCount };
+}

@@ -34,6 +34,8 @@ export interface Finding {
   readonly count: number;
   /** At least one row, the most relevant first. */
   readonly evidence: readonly Evidence[];
+  /** Set if the evidence is one example, from the last restart that had the problem. */
+  readonly isOfLastRestart?: true;
   /** Name of the rule that found it. */
   readonly rule: string;
   /** One sentence. */

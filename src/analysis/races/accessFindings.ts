@@ -7,6 +7,7 @@ import { nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.t
 import type { Trace } from '../../model/trace/trace.ts';
 import { findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
+import { isOfLaterRestart } from './lastRestart.ts';
 
 export interface Occurrence extends Pick<Found, 'message' | 'suggestion'> {
   readonly source: SourceIndex;
@@ -18,7 +19,7 @@ export interface Occurrence extends Pick<Found, 'message' | 'suggestion'> {
 
 type Counted = Found & { count: number };
 
-/** The first occurrence at a location describes all of them. */
+/** The first occurrence at a location, in the last restart that has one, describes all of them. */
 export function accessFindings(trace: Trace, kind: string, ...lists: readonly Iterable<Occurrence>[]): readonly Found[] {
   const byId = new Map<string, Counted>();
   const bySource = new Map<SourceIndex, Counted>();
@@ -26,7 +27,14 @@ export function accessFindings(trace: Trace, kind: string, ...lists: readonly It
     const id = findingId(kind, sourceLocation(trace, occurrence.source), nameOfSource(trace, occurrence.source));
     return entryOf(byId, id, () => describe(trace, id, occurrence));
   };
-  for (const list of lists) for (const occurrence of list) entryOf(bySource, occurrence.source, () => findingFor(occurrence)).count++;
+  for (const list of lists) {
+    for (const occurrence of list) {
+      const finding = entryOf(bySource, occurrence.source, () => findingFor(occurrence));
+      if (isOfLaterRestart(trace, occurrence.tasks[0], finding))
+        Object.assign(finding, describe(trace, finding.id, occurrence), { count: finding.count });
+      finding.count++;
+    }
+  }
   return [...byId.values()];
 }
 
@@ -37,6 +45,7 @@ function describe(trace: Trace, id: string, { source, tasks, related, ...texts }
     location: sourceLocation(trace, source),
     name: trace.strings[trace.tasks.name[tasks[0]]],
     count: 0,
+    isOfLastRestart: true,
     evidence: tasks.map((index) => ({ kind: 'task' as const, index })),
     related: related.flatMap(([at, message]) => (at === 0 || at === source ? [] : [{ location: sourceLocation(trace, at)!, message }])),
   };

@@ -4,8 +4,10 @@ import { entryOf } from '../../model/entryOf.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { type Access, type Finding, findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
+import { isOfLaterRestart } from './lastRestart.ts';
 
 /** A call has relied on `read` for `write`, although `otherWrite` had made it stale. */
 export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' | 'location' | 'name' | 'isUnproven'> {
@@ -29,10 +31,10 @@ export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' 
 type Counted = Found & { count: number; severity: Severity };
 
 /**
- * The first race at a location describes all of them. Each list is that of one detector. A race that an earlier detector has found at
+ * The first race at a location, in the last restart that has one, describes all of them. Each list is that of one detector. A race that an earlier detector has found at
  * one of its lines is left out, so that more recording leaves a finding as it is, unless it proves harm.
  */
-export function raceFindings(...lists: readonly Iterable<Race>[]): readonly Found[] {
+export function raceFindings(trace: Trace, ...lists: readonly Iterable<Race>[]): readonly Found[] {
   const byId = new Map<string, Counted>();
   for (const races of lists) {
     const earlier = [...byId.values()];
@@ -40,6 +42,8 @@ export function raceFindings(...lists: readonly Iterable<Race>[]): readonly Foun
       const covering = earlier.find((found) => covers(found, race));
       const id = findingId('readAwaitWrite', race.location, race.subject);
       const finding = covering ?? entryOf(byId, id, () => describe(id, race));
+      if (isOfLaterRestart(trace, race.write.task, finding) && covering === undefined)
+        Object.assign(finding, describe(id, race), { count: finding.count });
       if (race.severity === 'error' && finding.severity === 'warning') finding.severity = 'error';
       return covering === undefined ? finding : null;
     };
@@ -70,6 +74,7 @@ function describe(id: string, race: Race): Counted {
     ...finding,
     id,
     count: 0,
+    isOfLastRestart: true,
     evidence: Array.from(tasks, (index) => ({ kind: 'task', index })),
     ...(!isInSteps && { accesses }),
     related: [...relate(read, labels.read), ...relate(otherWrite, labels.otherWrite)],

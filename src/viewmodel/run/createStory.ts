@@ -25,7 +25,7 @@ import { describeCauseOfShortage, isShortOfCpus } from '../../report/cpuShortage
 import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
-import { hasRecurred, nameFinding } from '../../report/recurrence.ts';
+import { countAbsent } from '../../report/recurrence.ts';
 import { describeWorkload } from '../../report/workload.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { reword, t, translateText } from '../../text/translate.ts';
@@ -99,7 +99,6 @@ export function* createStory(
   yield;
   const isLatest = (thread: ThreadIndex): boolean => !earlierStartsOf(trace).has(thread);
   const exercised = hasServed || ofEarlierStarts.length > 0 ? findExercisedFunctions(trace, isLatest) : [];
-  const goneCount = ofEarlierStarts.filter((finding) => hasRecurred(exercised, nameFinding(finding))).length;
   const left = leftListOf(trace, null, findings);
   yield;
   const failure = describeUnexplainedFailure(trace);
@@ -109,7 +108,9 @@ export function* createStory(
   const ofRun = {
     ...whole,
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
-    ...(ofEarlierStarts.length > 0 && { earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), goneCount } }),
+    ...(ofEarlierStarts.length > 0 && {
+      earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), ...countAbsent(ofEarlierStarts, exercised) },
+    }),
     ...(workload && { workload: { ...workload, hues: trace.threads.map((_, thread) => hueOfThread(trace, thread)) } }),
     ...(exercised.length > 0 && { exercised }),
     headline,

@@ -1,6 +1,7 @@
 // The tabs Findings and Time of the panel, which tell the story of the whole run.
 
 import type { RunStory } from '../../../src/protocol/runStory.ts';
+import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
 import { disclosure } from '../../dom/disclosure.ts';
 import { withDurations } from '../../dom/durations.ts';
@@ -89,12 +90,13 @@ function noFindingsSection({ noFindings, missing, isAllClear, isAboutDuration }:
 
 function earlierStartsSection({ earlierStarts }: RunStory, actions: StoryActions): Child {
   if (earlierStarts === undefined) return null;
-  const { findingCount, goneCount } = earlierStarts;
+  const { findingCount, goneCount, unseenCount } = earlierStarts;
   const states = [
-    goneCount > 0 && t('{0} gone', translateCount(goneCount, 'finding', 'findings')),
-    goneCount < findingCount && t('{0} not seen again', translateCount(findingCount - goneCount, 'finding', 'findings')),
+    translateCount(findingCount, 'finding', 'findings'),
+    goneCount > 0 && t('gone: {0}', formatCount(goneCount)),
+    unseenCount > 0 && t('not seen again: {0}', formatCount(unseenCount)),
   ];
-  const title = t('Earlier starts: {0}', states.filter(Boolean).join(', '));
+  const title = t('Earlier starts: {0}', states.filter(Boolean).join(' · '));
   return disclosure('earlier starts', title, ...findingList(earlierStarts, actions, 'earlier findings'));
 }
 

@@ -26,5 +26,5 @@ export const readAwaitWrite: Rule = {
   isAboutResult: true,
   headlines: { result: (finding, trace) => translatableText('Ran for {0}, with a race condition', runLengthOfFinding(trace, finding)) },
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
-  find: (trace) => raceFindings(racesInDatabases(trace), racesInProbes(trace), racesInValues(trace)),
+  find: (trace) => raceFindings(trace, racesInDatabases(trace), racesInProbes(trace), racesInValues(trace)),
 };
