@@ -1,23 +1,18 @@
 // Decides whether a run has met the condition of an earlier finding again, so that the finding is gone if that run lacks it.
 
 import type { Finding } from '../analysis/findings/finding.ts';
-import type { Recurrence } from '../analysis/findings/rule.ts';
-import { ruleOf } from '../analysis/rules/allRules.ts';
 import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.ts';
 
 export type { ExercisedFunction };
 
 /** A finding as other runs can recognize it. Its id changes when an edit moves its line. */
-export interface NamedFinding extends Pick<Finding, 'rule' | 'name'> {
+export interface NamedFinding extends Pick<Finding, 'rule' | 'name' | 'recursWith'> {
   /** Empty if unknown. */
   readonly file: string;
-  /** As its rule says. */
-  readonly recursWith?: Recurrence | undefined;
 }
 
-export function nameFinding(finding: Finding): NamedFinding {
-  const { rule, name, location } = finding;
-  return { rule, name, file: location?.file ?? '', recursWith: ruleOf(finding).recursWith };
+export function nameFinding({ rule, name, location, recursWith }: Finding): NamedFinding {
+  return { rule, name, file: location?.file ?? '', ...(recursWith && { recursWith }) };
 }
 
 export function hasRecurred(exercised: readonly ExercisedFunction[], { file, name, recursWith }: NamedFinding): boolean {

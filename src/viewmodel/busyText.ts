@@ -11,7 +11,7 @@ import { withOffCpu } from '../text/describeOffCpu.ts';
 import { displayName } from '../text/displayName.ts';
 import { t } from '../text/translate.ts';
 
-export function nameOfCode({ name }: BusyCode): string {
+function nameOfCode({ name }: BusyCode): string {
   return name === '' ? t('code of Node.js or a library') : name;
 }
 

@@ -4,7 +4,7 @@ import { EvidenceMap } from '../analysis/findings/evidenceMap.ts';
 import { threadOfEvidence } from '../analysis/findings/evidenceTime.ts';
 import type { Evidence, Finding } from '../analysis/findings/finding.ts';
 import type { Pausable } from '../analysis/pausable.ts';
-import { isFailure } from '../analysis/rules/allRules.ts';
+import { isFailure, ruleOf } from '../analysis/rules/allRules.ts';
 import { applyRules } from '../analysis/rules/collectFindings.ts';
 import { earlierStartsOf } from '../layout/threads/earlierStarts.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -23,7 +23,7 @@ export interface Findings {
 }
 
 export function* createFindings(trace: Trace): Pausable<Findings> {
-  const findings = withoutIntendedWarnings(yield* applyRules(trace));
+  const findings = withoutIntendedWarnings(yield* applyRules(trace)).map(withRecurrence);
   const { latest, earlier } = splitByStart(trace, findings);
   let byEvidence: EvidenceMap<Finding> | undefined;
   return {
@@ -35,6 +35,11 @@ export function* createFindings(trace: Trace): Pausable<Findings> {
       return kind === 'lane' || kind === 'message' || kind === 'counter' ? null : (byEvidence.get(kind, index) ?? null);
     },
   };
+}
+
+function withRecurrence(finding: Finding): Finding {
+  const { recursWith } = ruleOf(finding);
+  return recursWith === undefined ? finding : { ...finding, recursWith };
 }
 
 function withLimitedEvidence(finding: Finding): Finding {

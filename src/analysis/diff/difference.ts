@@ -31,11 +31,6 @@ export interface Difference {
   readonly lines?: Readonly<Record<RunName, string | null>>;
 }
 
-/** The message of these kinds is about all occurrences, so a factor beside it would count them twice. */
-export function hasCountInMessage(kind: Difference['kind']): boolean {
-  return kind === 'wait' || kind === 'finding';
-}
-
 /** Where one of the runs shows a difference. */
 export interface Place {
   readonly run: RunName;

@@ -36,6 +36,8 @@ export interface Finding {
   readonly evidence: readonly Evidence[];
   /** Set if the evidence is one example, from the last restart that had the problem. */
   readonly isOfLastRestart?: true;
+  /** As its rule says. Only the findings of a view have it. */
+  readonly recursWith?: Recurrence;
   /** Name of the rule that found it. */
   readonly rule: string;
   /** One sentence. */
@@ -55,6 +57,9 @@ export interface Finding {
   /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;
 }
+
+/** `call`: a call of the function has returned. `overlap`: two calls have, which were concurrent. */
+export type Recurrence = 'call' | 'overlap';
 
 /** A use of shared state: of a variable, a row or a key. */
 export interface Access {

@@ -4,7 +4,7 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { Trace } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import type { Coverage } from '../coverage.ts';
-import type { Evidence, Finding, Severity } from './finding.ts';
+import type { Evidence, Finding, Recurrence, Severity } from './finding.ts';
 import type { Thresholds } from './threshold.ts';
 
 export interface Rule {
@@ -54,9 +54,6 @@ export interface Rule {
  * - `result`: if the run has ended well without tests, and the finding is at least a warning.
  */
 export type Occasion = 'abort' | 'hang' | 'stop' | 'wait' | 'result';
-
-/** `call`: a call of the function has returned. `overlap`: two calls have, which were concurrent. */
-export type Recurrence = 'call' | 'overlap';
 
 /** A finding as its rule returns it. */
 export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {

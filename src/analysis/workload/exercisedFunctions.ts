@@ -10,7 +10,7 @@ import { isUserCall } from '../../model/userCode.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import { ownerOf } from '../attribution/owners.ts';
 import { threadHas } from '../coverage.ts';
-import type { Recurrence } from '../findings/rule.ts';
+import type { Recurrence } from '../findings/finding.ts';
 
 export interface ExercisedFunction {
   readonly file: string;

@@ -1,6 +1,6 @@
 // The output of `diff` for a terminal, and as Markdown.
 
-import { hasCountInMessage } from '../../analysis/diff/difference.ts';
+import { hasCountInMessage } from '../../report/differenceCount.ts';
 import { formatCount } from '../../text/format.ts';
 import { joinBlocks, markdownCode, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';

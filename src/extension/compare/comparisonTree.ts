@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { RunName } from '../../analysis/diff/difference.ts';
-import { hasCountInMessage } from '../../analysis/diff/difference.ts';
+import { hasCountInMessage } from '../../report/differenceCount.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { readRunAt } from '../readRun.ts';
