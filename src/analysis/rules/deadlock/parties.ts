@@ -84,13 +84,9 @@ function rotated<Item>(items: readonly Item[], isFirst: (item: Item) => boolean)
   return items.slice(first).concat(items.slice(0, first));
 }
 
+/** An anonymous job is named after the function that queued it. */
 export function nameOfCall(trace: Trace, task: TaskIndex, requester: TaskIndex): TextValue {
   if (taskKinds[trace.tasks.kind[task]] === 'promise') return translatableText('a callback');
-  return functionName(nameOfTask(trace, namingCallOf(trace, task, requester)));
-}
-
-/** An anonymous job is named after the function that queued it. */
-export function namingCallOf(trace: Trace, task: TaskIndex, requester: TaskIndex): TaskIndex {
   const isAnonymous = factsAt(trace, trace.tasks.source[task]).passedTo !== undefined;
-  return isAnonymous && coroutineCodes.has(trace.tasks.kind[requester]) ? requester : task;
+  return functionName(nameOfTask(trace, isAnonymous && coroutineCodes.has(trace.tasks.kind[requester]) ? requester : task));
 }
