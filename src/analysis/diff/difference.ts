@@ -23,7 +23,7 @@ export interface Difference {
   readonly kind: 'output' | 'order' | 'race' | 'outcome' | 'count' | 'finding' | 'wait';
   /** One or two sentences, which include the source lines. */
   readonly message: TranslatableText;
-  /** Number of occurrences. The message and the places describe one of them. */
+  /** Number of occurrences. The places describe one of them, and so does the message of most kinds. */
   readonly count: number;
   /** At least one. */
   readonly places: readonly Place[];

@@ -4,7 +4,7 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { Trace } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import type { Coverage } from '../coverage.ts';
-import type { Evidence, Finding, Severity } from './finding.ts';
+import type { Evidence, Finding, Recurrence, Severity } from './finding.ts';
 import type { Thresholds } from './threshold.ts';
 
 export interface Rule {
@@ -36,6 +36,11 @@ export interface Rule {
   readonly isAboutResult?: true;
   /** Set if its findings say where time was lost. Steps do not show durations, so the timeline then opens on the time axis. */
   readonly isAboutTime?: true;
+  /**
+   * What must happen to the function of a finding before its absence shows that it is gone, in a run that has not ended by itself.
+   * Without it, such a run never shows that.
+   */
+  readonly recursWith?: Recurrence;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }

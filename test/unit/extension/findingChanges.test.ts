@@ -8,11 +8,21 @@ const hang = { rule: 'never-settled', name: '', file: '/pool.ts' };
 
 it.for([
   ['whole', 'gone'],
-  ['running', 'not seen so far'],
+  ['running', 'not seen again'],
   ['part', 'not seen again'],
 ] as const)('after a run that is %s, a missing finding is "%s"', ([extent, words]) => {
   expect(describeChanges([race], { findings: [hang], extent })).toBe(
     `Since the last run · ${words}: read-await-write in reserve · new: never-settled`,
+  );
+});
+
+it.for([
+  ['overlap', 'gone'],
+  ['call', 'not seen again'],
+] as const)('in a server that still runs, a race whose function has had the condition "%s" is "%s"', ([condition, words]) => {
+  const exercised = [{ file: race.file, name: race.name, condition }];
+  expect(describeChanges([{ ...race, recursWith: 'overlap' }], { findings: [], extent: 'running', exercised })).toBe(
+    `Since the last run · ${words}: read-await-write in reserve`,
   );
 });
 

@@ -41,6 +41,11 @@ export class History implements Watch {
     this.#read = read;
   }
 
+  /** Whether its resource has records. */
+  get isDescribed(): boolean {
+    return this.#isDescribed;
+  }
+
   /** `event`: the name of the event, for a list of listeners. */
   start(subject: object, event = ''): History | undefined {
     if (!this.#tracer.registry.watch(this.#resource, subject, this)) return omit(this.#tracer, subject);
