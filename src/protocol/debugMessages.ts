@@ -1,6 +1,7 @@
 // What a timeline and the debugger exchange: the stopped threads, commands for them, and breakpoints.
 
-import { type Check, nullOr, oneOf, shape, text } from '../model/checks.ts';
+import type { DebugHistory, PastStop } from '../layout/rows/rowLayout.ts';
+import { type Check, isBoolean, isIndex, isNumber, listOf, nullOr, oneOf, shape, text } from '../model/checks.ts';
 import type { DebugPosition } from '../model/contract/debugging.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { isLocation } from './location.ts';
@@ -26,7 +27,17 @@ export interface DebugState {
   readonly focus: DebugFocus | null;
   /** Set from a step of the user until that thread is continued. */
   readonly isStepping?: true;
+  /** The latest stops of all threads, including the current ones, in order of time. */
+  readonly history: readonly PastStop[];
 }
+
+export const maxPastStops = 500;
+export const maxFindingCalls = 100;
+
+export const isDebugHistory: Check<DebugHistory> = shape({
+  stops: listOf(shape({ timeNs: isNumber, followsStep: isBoolean, location: nullOr(isLocation), statement: text() }), maxPastStops),
+  findingCalls: listOf(shape({ task: isIndex, afterNs: isNumber }), maxFindingCalls),
+});
 
 /** The names of VS Code's commands, after `workbench.action.debug.`. */
 export const stepActions = ['continue', 'stepOver', 'stepInto', 'stepOut'] as const;

@@ -36,7 +36,7 @@ import type { Nanoseconds } from '../model/units.ts';
 import { type ActivityLink, type ActivityPage, type ActivityQuery, isActivityQuery, maxPageRows, type TableKind } from './activityTable.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';
-import type { BreakpointOffer } from './debugMessages.ts';
+import { type BreakpointOffer, isDebugHistory } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { LeftList } from './leftList.ts';
 import { isLocation } from './location.ts';
@@ -153,7 +153,6 @@ const isRowItem = shape({ kind: oneOf(['task', 'span'] as const), index: isIndex
 const hasCalls = shape({
   calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 100)),
   notes: optional(listOf(shape({ task: isIndex, atNs: isNumber, text: text(), location: nullOr(isLocation) }), 100)),
-  stoppedSinceNs: optional(isNumber),
   finding: optional(
     shape({ failed: listOf(isIndex, 100), cycle: listOf(shape({ task: isIndex, waitsFor: isIndex }), 100), isError: isBoolean }),
   ),
@@ -173,6 +172,7 @@ const isRowOptions: Check<RowOptions> = shape({
   axis: optional(oneOf(['auto', 'logical', 'real'] as const)),
   showsRepetitions: optional(isBoolean),
   isHeld: optional(isBoolean),
+  debugged: optional(isDebugHistory),
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });

@@ -92,7 +92,10 @@ export function findRows(trace: Trace, { options, lanes, subject }: RowsBookmark
 }
 
 /** @param map - returns undefined for a lane to omit */
-function mapLanes({ subject: _, ...options }: RowOptions, map: (lane: number) => number | undefined): RowOptions {
+function mapLanes(
+  { subject: _subject, debugged: _debugged, ...options }: RowOptions,
+  map: (lane: number) => number | undefined,
+): RowOptions {
   const mapKey = (key: number): number[] => {
     const lane = isItemKey(key) ? undefined : map(laneOfKey(key));
     return lane === undefined ? [] : [key - laneOfKey(key) + lane];

@@ -126,7 +126,8 @@ it('the timeline of a debugged program is in the panel, follows its stops, steps
   const state = async () => (await page.last('debug')).state;
   tracker.onDidSendMessage({ type: 'event', event: 'stopped', body: { reason: 'step', threadId: 3 } });
   const stop = { sessionId: 'thread', position: { ...position, taskId: 0 }, location: { file: program, line: 9, column: 1 } };
-  await expect.poll(state).toEqual({ stops: [stop], focus: { position: stop.position, asyncFrame: null } });
+  const history = [{ timeNs: position.timeNs, followsStep: false, location: stop.location, statement: 'XXX' }];
+  await expect.poll(state).toEqual({ stops: [stop], focus: { position: stop.position, asyncFrame: null }, history });
   w.debug.fire('onDidChangeActiveStackItem', new w.vscode.DebugStackFrame(session, 3, 1));
   await expect.poll(state).toMatchObject({ focus: { asyncFrame: { name: 'at22', location: { line: 22 } } } });
 
@@ -136,7 +137,7 @@ it('the timeline of a debugged program is in the panel, follows its stops, steps
   for (const each of [await w.timeline('words'), page]) each.send(step);
   expect(w.calls('workbench.action.debug.stepOver')).toEqual([[undefined, { sessionId: 'thread', threadId: 'thread:thread:3' }]]);
   tracker.onDidSendMessage({ type: 'event', event: 'continued', body: {} });
-  expect([await state(), w.calls('workbench.action.focusPreviousGroup')]).toEqual([{ stops: [], focus: null }, []]);
+  expect([await state(), w.calls('workbench.action.focusPreviousGroup')]).toEqual([{ stops: [], focus: null, history }, []]);
   // The source of this stop would cover the other timeline.
   tracker.onDidSendMessage({ type: 'event', event: 'stopped', body: { reason: 'breakpoint', threadId: 3 } });
   await expect.poll(state).toMatchObject({ stops: [stop] });

@@ -1,5 +1,6 @@
 // Adds the debugger to a view: its bar, the line at the time of the stop, and the controls of the stopped threads.
 
+import { isStopSubject } from '../../src/layout/rows/rowLayout.ts';
 import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { DebugState } from '../../src/protocol/debugMessages.ts';
@@ -15,6 +16,7 @@ import { fractionInLanes, type ViewState } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { FocusedTask } from './followFocus.ts';
 import { followFocus } from './followFocus.ts';
+import { holdLanes } from './heldLanes.ts';
 import type { PlacedStop } from './stopSequence.ts';
 import { ThreadControls } from './threadControls.ts';
 
@@ -23,7 +25,7 @@ type Post = (request: DebugRequest) => void;
 /** Shows the state of the debugger; null if the trace is not being debugged. */
 export type ShowDebugState = (state: DebugState | null) => void;
 
-/** A program that was continued and reaches a breakpoint within this time keeps the lanes of its stop. */
+/** The view stays at a stop if the program reaches the next one within this time. */
 const resumeFollowingMs = 1000;
 
 export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
@@ -33,7 +35,8 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   const addBreakpoint = (): void => {
     if (state !== null && frame.element.isConnected) offerBreakpoints(context, post).catch(context.onError);
   };
-  const bar = createDebugBar(context.links, addBreakpoint);
+  const heldLanes = holdLanes(parts);
+  const bar = createDebugBar(context.links, addBreakpoint, heldLanes.clear);
   const controls = new ThreadControls(context, post);
   const now = element('div', { class: 'now', hidden: true }, element('span', {}, t('now')));
   const setFocus = followFocus(parts, (found, stop) => {
@@ -45,14 +48,14 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   area.lanes.timeline.append(now);
   area.lanes.timeline.before(controls.element);
   context.store.subscribe((view) => placeNow(now, state, view, parts.trace.overview));
+  context.store.subscribe(({ rowOptions, swimLanes }) => bar.offerClear(isStopSubject(rowOptions.subject) && swimLanes !== null));
   listenToKeys(document, [{ id: 'breakpoint', keys: ['b'] }], addBreakpoint);
   return (next) => {
     if (isHeld(next)) clearTimeout(resumeTimer);
     else if (isHeld(state)) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);
     if (!next?.focus || next.focus.position.timeNs !== state?.focus?.position.timeNs)
       bar.showText(next?.focus ? t('Paused') : t('Running in the debugger'));
-    const hasEnded = state !== null && next === null;
-    if (hasEnded) context.ownLanes.endStop().catch(context.onError);
+    heldLanes.show(next);
     state = next;
     bar.element.hidden = state === null;
     frame.element.classList.toggle('debugged', state !== null);
@@ -73,7 +76,10 @@ function placeNow(line: HTMLElement, state: DebugState | null, view: ViewState, 
   line.style.left = `${fraction * 100}%`;
 }
 
+/** The swim-lanes of the stops stay. A list of calls shows one moment, which is over. */
 function resumeFollowing({ live, trace, context: { store, navigation, ownLanes, onError } }: ViewParts): void {
+  const { rowOptions, swimLanes } = store.get();
+  if (isStopSubject(rowOptions.subject) && swimLanes !== null) return;
   ownLanes.endStop().catch(onError);
   if (!live.following.isActive) live.toggleFollowing(navigation, { ...store.get(), window: navigation.bounds }, trace);
 }
@@ -89,17 +95,20 @@ interface DebugBar {
   readonly element: HTMLElement;
   showText(text: string): void;
   showStack(found: FocusedTask, notice: string | null): void;
+  offerClear(isOffered: boolean): void;
 }
 
-/** The bar above a debugged timeline: the stopped task with its call stack beyond `await`, and the button that adds a breakpoint. */
-function createDebugBar(links: LinkActions, addBreakpoint: () => void): DebugBar {
+/** The bar above a debugged timeline: the stopped task with its call stack beyond `await`, and its buttons. */
+function createDebugBar(links: LinkActions, addBreakpoint: () => void, clearLanes: () => void): DebugBar {
   const stack = element('ol', { 'aria-label': t('Async call stack') });
   const attributes = { title: t('Add a breakpoint for the selection (B)'), 'aria-keyshortcuts': 'B' };
   const add = button(attributes, addBreakpoint, icon('breakpoint'), t('Breakpoint…'));
+  const clear = button({ title: t('Remove the lanes of calls that have ended'), hidden: true }, clearLanes, t('Clear Lanes'));
   const show = (items: readonly Phrase[][]): void =>
     stack.replaceChildren(...items.map((phrases) => element('li', {}, ...phraseNodes(phrases, links))));
   return {
-    element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, add),
+    element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, clear, add),
+    offerClear: (isOffered) => void clear.toggleAttribute('hidden', !isOffered),
     showText: (text) => show([[{ text }]]),
     showStack({ task, title, location, callers }, notice) {
       const line = location === null ? [] : [{ text: ` ${shortLocation(location)}`, source: location }];

@@ -52,26 +52,30 @@ function locationOfFocus({ stops, focus }: DebugState): SourceLocation | null {
 }
 
 /** Gives the task its own lanes, and shows its life so far, and as much time before it. */
-async function reveal({ context }: ViewParts, found: FocusedTask, { timeNs: clockNs, sinceNs }: PlacedStop): Promise<void> {
+async function reveal({ context }: ViewParts, found: FocusedTask, { timeNs: clockNs, followsStep }: PlacedStop): Promise<void> {
   const { task, selection, location, isCallerSelected } = found;
   const { source, store, navigation, selecting, ownLanes } = context;
-  await ownLanes.showStop(task.kind === 'task' ? task : null, sinceNs);
+  await ownLanes.showStop(task.kind === 'task' ? task : null, { followsStep, isOfActivity: found.activity !== null });
   store.update({ stop: location === null || isCallerSelected ? null : { selection, location } });
+  // Revealing an item without a lane, such as the code of a package, would replace the lanes and their axis.
+  const { swimLanes } = store.get();
+  const hasLanesOfCalls = swimLanes !== null && swimLanes.activities === undefined;
   const [{ fromNs, row }, overview] = await Promise.all([
     source.locate(task),
     source.overview(),
-    selecting.select(selection, { reveal: 'pan' }),
+    selecting.select(selection, { reveal: hasLanesOfCalls ? 'no' : 'pan' }),
   ]);
   if (store.get().selection !== selection) return;
   // The first of the other calls are below the task. The selection may be one of its callers.
-  if (store.get().rowOptions.subject)
+  if (store.get().rowOptions.subject || hasLanesOfCalls)
     for (const each of [Math.min(row + rowsBelow, store.get().rows.length - 1), row, selectedRowOf(store.get())])
       if (each >= 0) navigation.scrollToRow(each);
   const nowNs = traceTime(overview.standstills ?? [], clockNs);
   const historyNs = Math.min(nowNs, Math.max(minHistoryNs, 2 * (nowNs - fromNs)));
   const window = { fromNs: nowNs - historyNs, toNs: nowNs + historyNs / 5 };
   navigation.setDuration(Math.max(overview.durationNs, window.toNs), null);
-  navigation.goTo(pictureOf(store.get()) === undefined ? window : { fromNs: nowNs, toNs: window.toNs });
+  if (pictureOf(store.get()) === undefined) navigation.goTo(window);
+  else navigation.showStop(nowNs);
 }
 
 export interface FocusedTask {

@@ -1,4 +1,4 @@
-// Remembers the stops since the user has last continued: when they began, and in which request the last one was.
+// Notices when a step of the debugger has landed in another request.
 
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { ActivityLink } from '../../src/protocol/activityTable.ts';
@@ -15,8 +15,6 @@ export interface Stop {
 }
 
 export interface PlacedStop extends Stop {
-  /** The time of the first stop since the user has last continued. */
-  readonly sinceNs: Nanoseconds;
   /** The call in which the step began, if that works for another request or test; otherwise null. */
   readonly leftCall: string | null;
 }
@@ -24,9 +22,9 @@ export interface PlacedStop extends Stop {
 /** `previous`: the result for the stop before. The same stop comes again when the user selects another frame. */
 export function placeStop(previous: PlacedStop | null, stop: Stop): PlacedStop {
   if (previous?.timeNs === stop.timeNs) return previous;
-  if (previous === null || !stop.followsStep) return { ...stop, sinceNs: stop.timeNs, leftCall: null };
+  if (previous === null || !stop.followsStep) return { ...stop, leftCall: null };
   // The user has turned to a thread that had stopped earlier.
-  if (stop.timeNs < previous.timeNs) return { ...stop, sinceNs: Math.min(previous.sinceNs, stop.timeNs), leftCall: null };
+  if (stop.timeNs < previous.timeNs) return { ...stop, leftCall: null };
   const hasSwitched = previous.activity !== null && stop.activity !== null && previous.activity.span !== stop.activity.span;
-  return { ...stop, sinceNs: previous.sinceNs, leftCall: hasSwitched ? previous.title : null };
+  return { ...stop, leftCall: hasSwitched ? previous.title : null };
 }

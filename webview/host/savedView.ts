@@ -52,10 +52,11 @@ export function captureView(
   following: Following,
   messages: StoredMessages | null,
 ): SavedView {
+  const { debugged: _, ...rowOptions } = state.rowOptions;
   return {
     ...snapshotOf(state),
     version,
-    rowOptions: state.rowOptions.subject?.calls ? { ...state.rowOptions, subject: undefined } : state.rowOptions,
+    rowOptions: rowOptions.subject?.calls ? { ...rowOptions, subject: undefined } : rowOptions,
     startedAt,
     numbering,
     following: following.isActive,

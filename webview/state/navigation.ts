@@ -15,7 +15,7 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import { rowAt, type Scale } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
-import { extentOf, firstSightOf, legibleWindow, onNewPicture } from './stepWindows.ts';
+import { extentOf, firstSightOf, legibleWindow, onNewPicture, windowWithStop } from './stepWindows.ts';
 import { createUndoSteps, type UndoStep } from './undoSteps.ts';
 import { foldsOf, pictureOf, type Store, type ViewState } from './viewState.ts';
 
@@ -42,6 +42,8 @@ export interface Navigation {
   fitAll(): void;
   /** In logical time: shows the steps that matter most, at a scale at which they can be read. It is no undo step. */
   frameSteps(): void;
+  /** In logical time: moves as little as possible to show the stop of a debugger at a legible scale. It is no undo step. */
+  showStop(atNs: Nanoseconds): void;
   scrollToRow(row: number): void;
   /** Earlier steps no longer restore their selection, because the items have new indexes. */
   forgetSelections(): void;
@@ -123,6 +125,13 @@ export function createNavigation(
     },
     fit: (interval) => goTo(fitInterval(interval, bounds)),
     frameSteps,
+    showStop(atNs) {
+      const picture = pictureOf(store.get());
+      if (picture === undefined) return;
+      isChosen = false;
+      onUserMove();
+      jumpTo(windowWithStop(picture, getLaneSize().width, target(), atNs));
+    },
     fitAll: () => goTo(bounds),
     scrollToRow: (row) => scrollToRow(store, row, getLaneSize().height),
     forgetSelections: steps.forgetSelections,

@@ -2,10 +2,9 @@
 
 import type { RowItem } from '../../src/layout/geometry.ts';
 import { itemKey } from '../../src/layout/rows/rowKey.ts';
-import type { RowSubject } from '../../src/layout/rows/rowLayout.ts';
+import { isStopSubject, type RowSubject } from '../../src/layout/rows/rowLayout.ts';
 import { fitInterval, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { SpanIndex } from '../../src/model/trace/indexes.ts';
-import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
@@ -19,10 +18,10 @@ export interface OwnLanes {
   /** As {@link show} for an item that has a waterfall. Any other item is selected and revealed. */
   open(selection: Selection): Promise<void>;
   /**
-   * Shows the calls around a paused one, unless it has a swim-lane already, or the user has left those of an earlier stop.
+   * Shows the calls around a paused one, unless it has a swim-lane already, or the user has left them since the last Continue.
    * A stop outside of all calls has no `task`, and keeps the lanes that there are.
    */
-  showStop(task: RowItem | null, stoppedSinceNs: Nanoseconds): Promise<void>;
+  showStop(task: RowItem | null, stop: { readonly followsStep: boolean; readonly isOfActivity: boolean }): Promise<void>;
   /** Shows all rows again, unless the user has chosen other lanes meanwhile. */
   endStop(): Promise<void>;
   leave(): Promise<void>;
@@ -41,7 +40,7 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
   let earlier: TimeWindow | null = null;
   let hasLeftStop = false;
   const subject = (): RowSubject | null => store.get().rowOptions.subject ?? null;
-  const stopSubject = (): RowSubject | null => (subject()?.stoppedSinceNs === undefined ? null : subject());
+  const stopSubject = (): RowSubject | null => (isStopSubject(store.get().rowOptions.subject) ? subject() : null);
 
   async function show(index: SpanIndex): Promise<void> {
     const item = { kind: 'span', index } as const;
@@ -63,16 +62,18 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
       const activity = selection.kind === 'span' ? await source.activityOf(selection) : null;
       await (activity === null ? selecting.select(selection, { reveal: 'zoom' }) : show(activity.span));
     },
-    async showStop(task, stoppedSinceNs) {
+    async showStop(task, { followsStep, isOfActivity }) {
+      hasLeftStop &&= followsStep;
       const { rows, swimLanes, scrollTop } = store.get();
       const shown = stopSubject();
       const paused = task ?? shown;
       if (paused === null || hasLeftStop) return;
-      const hasSwimLanes = subject() === null && swimLanes?.activities === undefined;
+      // The swim-lanes of a whole run would let requests share a lane.
+      const hasSwimLanes = subject() === null && swimLanes?.activities === undefined && !isOfActivity;
       if (hasSwimLanes && rows.some(({ callKeys }) => callKeys?.includes(itemKey(paused)))) return;
-      if (isSameItem(paused, shown) && shown?.stoppedSinceNs === stoppedSinceNs) return;
-      await rowControl.setSubject({ ...paused, stoppedSinceNs });
-      const hasSameLanes = shown?.stoppedSinceNs === stoppedSinceNs && swimLanes !== null && store.get().swimLanes !== null;
+      if (isSameItem(paused, shown)) return;
+      await rowControl.setSubject(paused);
+      const hasSameLanes = shown !== null && swimLanes !== null && store.get().swimLanes !== null;
       if (hasSameLanes) store.update({ scrollTop });
     },
     async endStop() {

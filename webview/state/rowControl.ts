@@ -23,6 +23,8 @@ export interface RowControl {
   /** Also leaves the own lanes of an item. */
   setSwimLanes(change: Partial<Pick<RowOptions, 'swimLanes' | 'swimLaneArea' | 'showsClocks' | 'filter'>>): Promise<void>;
   setAxis(change: Partial<Pick<RowOptions, 'axis' | 'showsRepetitions'>>): Promise<void>;
+  /** Undefined when the debug session has ended. */
+  setDebugged(history: RowOptions['debugged']): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[], prepare?: PrepareRows): Promise<void>;
   /** True while new rows are being fetched, when the row indexes of the source and the view may differ. */
@@ -70,6 +72,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     setSubject: (subject) => apply(withSubject(options(), subject)),
     setSwimLanes: (change) => apply({ ...withSubject(options(), null), ...change }),
     setAxis: (change) => apply({ ...options(), ...change }),
+    setDebugged: (debugged) => apply({ ...options(), debugged }),
     expand: (lanes, prepare) => apply({ ...options(), toggled: lanes.reduce(toggled, options().toggled) }, prepare),
     get pending() {
       return pending > 0;

@@ -2,6 +2,7 @@
 
 import type { Extent } from '../../src/layout/diagram/diagram.ts';
 import { foldTime, unfoldTime } from '../../src/layout/folds.ts';
+import { isStopSubject } from '../../src/layout/rows/rowLayout.ts';
 import { foldedNsPerX, type StepPicture } from '../../src/layout/steps/stepPicture.ts';
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
@@ -13,6 +14,8 @@ const legibleScale = 0.9;
 const minScale = 0.7;
 /** A view that is still hidden has no width. */
 const minLaneWidth = 300;
+/** Of a range that has to move to a stop. The rest is room for the next steps. */
+const shareBeforeStop = 0.7;
 
 export function extentOf({ folds }: StepPicture, { fromNs, toNs }: TimeWindow): Extent {
   const xOf = (timeNs: Nanoseconds): number => (foldTime(folds, timeNs) - foldTime(folds, 0)) / foldedNsPerX;
@@ -37,9 +40,26 @@ export function panToSteps(picture: StepPicture, window: TimeWindow, interval: T
   return isInView ? window : windowAround(picture, target, span);
 }
 
-/** All of a finding, or else the marked steps, the selection or the start. Of the calls at a stop, the end matters. */
+/** A legible range with the stop at `atNs`. It keeps the left edge of `shown` if it can, so that the columns stay in place. */
+export function windowWithStop(picture: StepPicture, laneWidth: CssPixels, shown: TimeWindow, atNs: Nanoseconds): TimeWindow {
+  const span = Math.min(picture.width, Math.max(minLaneWidth, laneWidth) / legibleScale);
+  const stopX = extentOf(picture, { fromNs: atNs, toNs: atNs }).fromX;
+  const shownLeft = Math.max(0, extentOf(picture, shown).fromX);
+  const isInView = stopX > shownLeft && stopX <= shownLeft + span;
+  const left = isInView ? shownLeft : stopX - span * shareBeforeStop;
+  return windowAround(picture, { fromX: left, toX: left + span }, span);
+}
+
+/** The range of `picture` that has the positions which `window` had in the `earlier` picture. */
+export function sameColumns(picture: StepPicture, earlier: StepPicture, window: TimeWindow): TimeWindow {
+  const shown = extentOf(earlier, window);
+  return windowAround(picture, shown, Math.min(picture.width, shown.toX - shown.fromX));
+}
+
+/** All of a finding, or else the marked steps, the selection or the start. A debugger then moves on to its stop. */
 export function firstSightOf(picture: StepPicture, { position, rowOptions }: ViewState): Extent {
   if (rowOptions.subject?.finding !== undefined) return { fromX: 0, toX: picture.width };
+  if (isStopSubject(rowOptions.subject)) return { fromX: 0, toX: 0 };
   const hasSubject = rowOptions.subject !== undefined;
   if (position !== null && !hasSubject) return extentOf(picture, position);
   const x = hasSubject ? picture.width : 0;
@@ -57,7 +77,8 @@ export function onNewPicture(store: Store<ViewState>, listener: () => void): voi
   store.subscribe((now, before) => {
     if (now.swimLanes === before.swimLanes) return;
     const { subject, showsRepetitions } = now.rowOptions;
-    const isOther = pictureOf(before) === undefined || subject !== shown?.subject || showsRepetitions !== shown?.showsRepetitions;
+    const hasSameCalls = subject === shown?.subject || (isStopSubject(subject) && isStopSubject(shown?.subject));
+    const isOther = pictureOf(before) === undefined || !hasSameCalls || showsRepetitions !== shown?.showsRepetitions;
     shown = now.rowOptions;
     if (isOther && pictureOf(now) !== undefined && before.rows.length > 0) listener();
   });

@@ -95,6 +95,7 @@ function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveUpdates 
     setSubject: (subject) => enqueue(() => rowControl.setSubject(subject)),
     setSwimLanes: (change) => enqueue(() => rowControl.setSwimLanes(change)),
     setAxis: (change) => enqueue(() => rowControl.setAxis(change)),
+    setDebugged: (history) => enqueue(() => rowControl.setDebugged(history)),
     expand: rowControl.expand,
     get pending() {
       return rowControl.pending;

@@ -1,7 +1,7 @@
 // The runs of debug sessions: opens their timelines, shows the stops there, and runs the debugger commands of a timeline.
 
 import * as vscode from 'vscode';
-import type { DebugFocus, DebugState, DebugStop } from '../../protocol/debugMessages.ts';
+import { type DebugFocus, type DebugState, type DebugStop, maxPastStops } from '../../protocol/debugMessages.ts';
 import type { DebugRequest } from '../../protocol/editorMessages.ts';
 import type { TimelineDebugger } from '../editor/connectPage.ts';
 import type { TimelinePanel } from '../editor/timelinePanel.ts';
@@ -12,6 +12,7 @@ import { readSettings } from '../settings.ts';
 import type { DebuggedThread } from './debuggedThread.ts';
 import { DebugTimelines } from './debugTimelines.ts';
 import { addBreakpoint } from './generatedBreakpoints.ts';
+import { statementAt } from './statementAt.ts';
 
 /** Distinguishes these runs from other runs that start by themselves. */
 export const debugTag = 'debug';
@@ -27,6 +28,8 @@ export class DebugRuns implements TimelineDebugger {
   /** By the id of their debug session. */
   readonly threads: Map<string, DebuggedThread> = new Map();
   readonly #runs = new Set<DebuggedRun>();
+  /** Kept here, because a timeline starts anew when it moves between the panel and a tab. */
+  readonly #histories = new WeakMap<DebuggedRun, DebugState['history']>();
   readonly #panel: TimelinePanel;
   readonly #timelines: DebugTimelines;
   readonly #changed = new vscode.EventEmitter<void>();
@@ -55,6 +58,7 @@ export class DebugRuns implements TimelineDebugger {
   update(focus: DebugFocus | null): void {
     this.#focus = focus ?? this.#focus;
     const stopped = [...this.#runs].filter((run) => this.#stopsOf(run).length > 0);
+    for (const each of stopped) this.#rememberStops(each);
     const run = stopped.find(({ runId }) => runId === this.#focus?.position.runId) ?? stopped[0];
     if (run !== undefined && readSettings(run.program.folder?.uri).openTimeline === 'whileRunning')
       void this.#timelines.showStop(vscode.Uri.file(run.file));
@@ -65,8 +69,8 @@ export class DebugRuns implements TimelineDebugger {
     const run = this.#runOf(trace);
     if (run === undefined) return null;
     const stops = this.#stopsOf(run);
-    const isStepping = [...this.threads.values()].some(({ steppedRunId }) => steppedRunId === run.runId);
-    return { stops, focus: this.#focusAmong(stops), ...(isStepping && { isStepping }) };
+    const isStepping = this.#isStepping(run);
+    return { stops, focus: this.#focusAmong(stops), history: this.#histories.get(run) ?? [], ...(isStepping && { isStepping }) };
   }
 
   async handle(trace: vscode.Uri, request: DebugRequest): Promise<void> {
@@ -75,6 +79,23 @@ export class DebugRuns implements TimelineDebugger {
     if (run === undefined) return;
     if (request.kind === 'step') await this.threads.get(request.sessionId)?.step(request.action);
     else await addBreakpoint(request.offers, run.ended);
+  }
+
+  #rememberStops(run: DebuggedRun): void {
+    const known = this.#histories.get(run) ?? [];
+    const added = this.#stopsOf(run)
+      .filter(({ position }) => !known.some(({ timeNs }) => timeNs === position.timeNs))
+      .map(({ position, location }) => ({
+        timeNs: position.timeNs,
+        followsStep: this.#isStepping(run),
+        location,
+        statement: location === null ? '' : statementAt(location),
+      }));
+    this.#histories.set(run, [...known, ...added].sort((a, b) => a.timeNs - b.timeNs).slice(-maxPastStops));
+  }
+
+  #isStepping({ runId }: DebuggedRun): boolean {
+    return [...this.threads.values()].some(({ steppedRunId }) => steppedRunId === runId);
   }
 
   #focusAmong(stops: readonly DebugStop[]): DebugFocus | null {

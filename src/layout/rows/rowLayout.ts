@@ -48,11 +48,31 @@ export interface StoredRowOptions {
   readonly showsRepetitions?: boolean | undefined;
 }
 
-/** The lanes of a race belong to an answer, which is not stored. */
+/** The lanes of a race belong to an answer, and the stops to a debug session. Neither is stored. */
 export interface RowOptions extends StoredRowOptions {
   readonly subject?: RowSubject | undefined;
   /** For one update of a live trace: the user is looking at something, so the lanes that there are must stay. */
   readonly isHeld?: boolean | undefined;
+  /** Set from the first stop of a debug session until its end. */
+  readonly debugged?: DebugHistory | undefined;
+}
+
+/** What keeps its lane in a debug session, since the user last cleared the lanes. Times are by the clock of the program. */
+export interface DebugHistory {
+  /** In order of time. */
+  readonly stops: readonly PastStop[];
+  /** The calls of findings. `afterNs`: the latest stop when the finding arrived. */
+  readonly findingCalls: readonly { readonly task: number; readonly afterNs: number }[];
+}
+
+/** A stop that the user has seen. The trace also has those that the debugger makes for itself, and knows no line of either. */
+export interface PastStop {
+  readonly timeNs: number;
+  /** Whether a step has led to it, also if that step ended at a breakpoint. */
+  readonly followsStep: boolean;
+  readonly location: SourceLocation | null;
+  /** The source text at `location`; empty if unknown. */
+  readonly statement: string;
 }
 
 export const defaultRowOptions: RowOptions = {
@@ -74,9 +94,12 @@ export type RowSubject = RowItem & {
     | undefined;
   /** Set if the calls are those of a finding. Only the steps that matter to it are shown. */
   readonly finding?: FindingMarks | undefined;
-  /** For a paused call: the first stop since the user has last continued, by the clock of the program. The calls since then keep their lanes. */
-  readonly stoppedSinceNs?: number | undefined;
 };
+
+/** Whether it is a call in which a debugger has stopped. */
+export function isStopSubject(subject: RowSubject | undefined): boolean {
+  return subject?.kind === 'task' && subject.calls === undefined;
+}
 
 export interface FindingMarks {
   /** The calls whose last step has failed, or has begun a wait that never ends. */

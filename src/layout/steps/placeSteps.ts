@@ -26,11 +26,13 @@ export interface StepContent {
   readonly waits: readonly ShownWait[];
   readonly arrows: readonly ShownArrow[];
   readonly omitted: number;
+  /** Set in a debug session. Room is then kept for further steps, so that the scale stays when they come. */
+  readonly onlyGrows?: boolean;
   /** Set for the picture of a finding. That must fit a view, so the names of queues get no room of their own. */
   readonly finding?: Pick<StepPicture, 'cycle' | 'markInk'>;
 }
 
-const widths = { minStep: 24, padding: 10, repetition: 84, arrow: 10, margin: 6, openWait: 190 };
+const widths = { minStep: 24, padding: 10, repetition: 84, arrow: 10, margin: 6, openWait: 190, growingPicture: 900 };
 /** Steps can have the same time, but each needs an interval of its own. */
 const minStepNs = 1;
 
@@ -51,7 +53,7 @@ export function placeSteps(content: StepContent, foldsRepetitions: boolean, hasT
     ...longestBetweenSteps(waits, shownSteps).flatMap((wait) => needsOfWait(wait, cycle.length > 0)),
     ...shownSteps.flatMap(needsOfAnchors),
   ];
-  const { xOf, width, folds } = createLogicalAxis(withMargins(needs, widthOfCycle(cycle)));
+  const { xOf, width, folds } = createLogicalAxis(withMargins(needs, widthOfCycle(cycle), content.onlyGrows ? widths.growingPicture : 0));
   const place = <Item extends TimeRange>(item: Item): Item & Extent => ({ ...item, fromX: xOf(item.fromNs), toX: xOf(item.toNs) });
   return {
     steps: steps.map((step) => ({ ...place(step), onStackToX: xOf(step.onStackToNs) })),
@@ -131,12 +133,13 @@ function needsOfAnchors(step: ShownStep): readonly Need[] {
   return inside.map(({ atNs, share }) => ({ fromNs: step.fromNs, toNs: atNs, width: share * textWidth(stepLabel(step)) }));
 }
 
-function withMargins(needs: readonly Need[], cycleWidth: number): readonly Need[] {
+function withMargins(needs: readonly Need[], cycleWidth: number, minWidth: number): readonly Need[] {
   const firstNs = needs.reduce((ns, { fromNs }) => Math.min(ns, fromNs), needs[0]?.fromNs ?? 0);
   const lastNs = needs.reduce((ns, { toNs }) => Math.max(ns, toNs), 0);
   return [
     needOf({ fromNs: 0, toNs: firstNs }, widths.margin),
     ...needs,
     needOf({ fromNs: lastNs, toNs: lastNs }, widths.margin + cycleWidth),
+    needOf({ fromNs: 0, toNs: lastNs + minStepNs }, minWidth),
   ];
 }

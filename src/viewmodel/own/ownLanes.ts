@@ -22,7 +22,7 @@ export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?:
   const { tasks, spans } = index.trace;
   if (subject?.calls !== undefined) return layoutOnAxis(index, involvedRows(index, subject), options, earlier);
   if (subject?.kind === 'task' && subject.index < tasks.count)
-    return layoutOnAxis(index, stopRows(index, subject.index, subject.stoppedSinceNs), options, earlier);
+    return layoutOnAxis(index, stopRows(index, subject.index, options.debugged), options, earlier);
   const isActivity = subject?.kind === 'span' && subject.index < spans.count && tableKindOf(spans, subject.index) !== undefined;
   return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index, options.toggled), options, earlier) : null;
 }
@@ -47,8 +47,14 @@ export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options:
 }
 
 /** Only calls have steps, and an area is one of calls. The first request of a live run does not take away what the user is looking at. */
-function canShowActivities({ trace }: TraceIndex, { axis, swimLaneArea, isHeld }: RowOptions, earlier: RowLayout | undefined): boolean {
+function canShowActivities(
+  { trace }: TraceIndex,
+  { axis, swimLaneArea, isHeld, debugged }: RowOptions,
+  earlier: RowLayout | undefined,
+): boolean {
   if (axis === 'logical' || swimLaneArea !== undefined) return false;
-  if (isHeld && earlier !== undefined && earlier.own?.swimLanes?.activities === undefined) return false;
+  const hasStopInLanes = debugged !== undefined && debugged.stops.length > 0 && earlier?.options.subject === undefined;
+  const keepsLanes = isHeld || (hasStopInLanes && earlier?.own !== undefined);
+  if (keepsLanes && earlier !== undefined && earlier.own?.swimLanes?.activities === undefined) return false;
   return traitsOf(trace).hasActivities === true;
 }

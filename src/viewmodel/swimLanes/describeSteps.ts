@@ -25,6 +25,7 @@ import { taskName } from '../labels.ts';
 import { arrowNamesOf, timeOfRequest, withPeer } from './callArrows.ts';
 import { describeWaits } from './describeWaits.ts';
 import { type Words, wordsOfStep } from './stepWords.ts';
+import { findStops } from './stoppedCalls.ts';
 
 /** A view gets the whole picture at once, and again with each update of a live run. */
 const maxSteps = 3000;
@@ -42,11 +43,13 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
   const { arrows, wordsByStep } = attachMessages(index, layout, steps);
   const shownBlocks = new Set(steps.map(({ slices }) => blockOf(trace, slices[0])));
   const hasAllCallbacks = traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
+  const { debugged } = layout.options;
+  const stops = debugged && findStops(trace, debugged.stops);
   const describe = (step: Step, at: number): ShownStep => {
     const { task, thread, slices, queue, location, fromNs, toNs, effects } = step;
     const macrotask = hasAllCallbacks ? macrotaskOf(trace, slices[0]) : -1;
     const followsHiddenCallback = macrotask >= 0 && isJobQueue(queue) && !shownBlocks.has(macrotask);
-    const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? []);
+    const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? [], stops);
     return {
       number: step.number ?? at + 1,
       row: rowOfTask.get(task)!,
@@ -84,6 +87,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
     waits: describeWaits(index, layout, steps),
     arrows: [...wakeUps, ...arrows].filter(isInRange),
     omitted: all.length - steps.length,
+    onlyGrows: debugged !== undefined && finding === undefined,
     ...(finding && { finding: { cycle: describeCycle(index, rowOfTask, finding), markInk: finding.isError ? 'alarm' : 'warning' } }),
   };
 }

@@ -76,7 +76,7 @@ function queuedFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   return isJobQueue(queue) && waker >= 0 ? Math.max(readyNs, events.timeNs.at(waker)) : readyNs;
 }
 
-function targetOf(trace: Trace, wait: WaitIndex): string {
+export function targetOf(trace: Trace, wait: WaitIndex): string {
   const keyword = keywordOfWait(trace, wait);
   const isOfCallback = keyword === 'start' || keyword === 'next';
   if (isOfCallback) return t('waits {0}', t(taskTraits[taskKinds[trace.tasks.kind[trace.waits.task[wait]]]].waits));

@@ -22,8 +22,11 @@ export interface CallLane {
 /** With more different words, the calls of a function share lanes under its name. */
 const maxWordings = 4;
 
-/** `calls`: of one thread, in the order of their starts. The result is in the order of the rows. */
-export function packCalls(trace: Trace, calls: readonly TaskIndex[], sharesLanes: boolean): readonly CallLane[] {
+/**
+ * `calls`: of one thread, in the order of their starts. The result is in the order of the rows.
+ * With `onlyGrows`, any order will do: each call gets a lane of its own, after those of its earlier siblings.
+ */
+export function packCalls(trace: Trace, calls: readonly TaskIndex[], onlyGrows: boolean): readonly CallLane[] {
   const { lane: functionOf, kind, parent } = trace.tasks;
   const top: CallLane = { tasks: [], depth: -1, children: [] };
   const laneOf = new Map<TaskIndex, CallLane>();
@@ -32,14 +35,14 @@ export function packCalls(trace: Trace, calls: readonly TaskIndex[], sharesLanes
     const isSetBy = (task: TaskIndex): boolean => task === parent[call] && kind[task] === taskCode.timer && kind[call] === taskCode.timer;
     const isOver = (task: TaskIndex): boolean => taskEnd(trace, task) <= startOfCall(trace, call) || isSetBy(task);
     const isAlike = (task: TaskIndex): boolean => functionOf[task] === functionOf[call] && wordsOf.get(task) === wordsOf.get(call);
-    const isFree = ({ tasks }: CallLane): boolean => sharesLanes && isAlike(tasks[0]) && isOver(tasks.at(-1)!);
+    const isFree = ({ tasks }: CallLane): boolean => !onlyGrows && isAlike(tasks[0]) && isOver(tasks.at(-1)!);
     // A caller that has ended has only scheduled the call, as a timer does that starts itself again. The event loop calls a callback.
     const isCaller = (task: TaskIndex): boolean => laneOf.has(task) && !isOver(task);
     const caller = findAncestor(trace, call, (task) => isCaller(task) || !functionCodes.has(kind[task]));
     const above = isCaller(caller) ? laneOf.get(caller)! : top;
     const lane = above.children.find(isFree) ?? { tasks: [], depth: above.depth + 1, children: [] };
     // The lanes of one function stay together, so that none seems to belong to a neighbor.
-    const sibling = above.children.findLastIndex(({ tasks }) => functionOf[tasks[0]] === functionOf[call]);
+    const sibling = onlyGrows ? -1 : above.children.findLastIndex(({ tasks }) => functionOf[tasks[0]] === functionOf[call]);
     if (lane.tasks.length === 0) above.children.splice(sibling < 0 ? above.children.length : sibling + 1, 0, lane);
     lane.tasks.push(call);
     laneOf.set(call, lane);

@@ -4,11 +4,15 @@ import type { Effect, EffectKind } from '../../analysis/steps/effects.ts';
 import type { Ending } from '../../analysis/steps/endings.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { displayName } from '../../text/displayName.ts';
 import { t } from '../../text/translate.ts';
+import { targetOf } from './describeWaits.ts';
+import type { RecordedStop } from './stoppedCalls.ts';
 
 export interface Words {
   readonly atNs: Nanoseconds;
@@ -41,17 +45,38 @@ function describeRejection(className: string, { location }: Effect, step: Step):
 /** Each of these has one record, so that two equal ones have happened twice. */
 const countedKinds: ReadonlySet<EffectKind> = new Set(['print', 'statement']);
 
-/** In order of time. An ending that the lanes show anyway is only named if there is nothing else to say. */
-export function wordsOfStep(trace: Trace, step: Step, ofMessages: readonly Words[]): readonly Words[] {
-  const { ending, fromNs, toNs } = step;
-  const pause = trace.header.standstills?.find(({ atNs }) => atNs >= fromNs && atNs <= toNs);
-  const ofPause = pause === undefined ? [] : [{ atNs: pause.atNs, text: t('pauses') }];
+/**
+ * In order of time. An ending that the lanes show anyway is only named if there is nothing else to say.
+ * `stops`: set during a debug session, in which a step shows its statement.
+ */
+export function wordsOfStep(trace: Trace, step: Step, ofMessages: readonly Words[], stops?: readonly RecordedStop[]): readonly Words[] {
+  const { ending, toNs } = step;
+  const ofPause = stops === undefined ? wordsOfStandstill(trace, step) : wordsOfStop(step, stops);
   const words = withCounts([...ofMessages, ...wordsOfEffects(step), ...ofPause].sort((a, b) => a.atNs - b.atNs));
   const namesEnding = words.length === 0 || ending.kind === 'yield' || ending.kind === 'race' || ending.kind === 'any';
-  const text = namesEnding ? endingText(trace, ending) : '';
+  const statement = stops !== undefined && ending.kind === 'await' ? awaitOf(trace, step) : null;
+  const text = namesEnding ? (statement ?? endingText(trace, ending)) : '';
   return text === ''
     ? words
     : [...words, { atNs: toNs, text, isEnding: true, location: words.length === 0 ? sourceLocation(trace, ending.source ?? 0) : null }];
+}
+
+function wordsOfStandstill({ header }: Trace, { fromNs, toNs }: Step): readonly Words[] {
+  const pause = header.standstills?.find(({ atNs }) => atNs >= fromNs && atNs <= toNs);
+  return pause === undefined ? [] : [{ atNs: pause.atNs, text: t('pauses') }];
+}
+
+/** Of several stops in one step, the last one. */
+function wordsOfStop({ thread, fromNs, toNs }: Step, stops: readonly RecordedStop[]): readonly Words[] {
+  const stop = stops.findLast((each) => each.thread === thread && each.atNs >= fromNs && each.atNs <= toNs);
+  return stop === undefined ? [] : [{ atNs: stop.atNs, text: stop.statement || t('pauses'), location: stop.location }];
+}
+
+/** The `await` with which the step ends, such as `await load()`. */
+function awaitOf(trace: Trace, { task, toNs }: Step): string | null {
+  const waits = waitsOf(trace, task);
+  const wait = waits[countBefore(waits.length, (at) => trace.waits.startNs.at(waits[at]) <= toNs) - 1];
+  return wait === undefined ? null : targetOf(trace, wait);
 }
 
 function endingText({ strings, tasks }: Trace, ending: Ending): string {

@@ -108,23 +108,22 @@ export function stepsOfCalls(
   return findSteps(trace, { calls, effects, arrowStarts, range, startedNs: startedNsOf(trace) });
 }
 
-/** A band for each of `threads`, and for each thread of a call or an arrow. */
+/** A band for each of `threads`, and for each thread of a call or an arrow. With `onlyGrows`, threads and calls keep the given order. */
 export function bandsOf(
   index: TraceIndex,
   { calls, arrows, steps }: LaneContent,
   threads: Iterable<ThreadIndex> = [],
-  { sharesLanes = true }: { sharesLanes?: boolean } = {},
+  { onlyGrows = false }: { onlyGrows?: boolean } = {},
 ): ChosenRows {
   const { trace } = index;
   const byThread = Map.groupBy(calls, (call) => trace.tasks.thread[call]);
   const ofArrows = arrows.flatMap(({ message }) => eventsOf(index, message)).map((event) => threadOfEvent(trace, event));
   const shown = new Set([...threads, ...byThread.keys(), ...ofArrows]);
-  const rows = inOrderOfCreation(trace)
-    .filter((thread) => shown.has(thread))
-    .flatMap((thread): ChosenRow[] => [
-      { kind: 'thread', thread },
-      ...packCalls(trace, byThread.get(thread) ?? [], sharesLanes).map((lane) => rowOf(index, lane)),
-    ]);
+  const ordered = onlyGrows ? [...shown] : inOrderOfCreation(trace).filter((thread) => shown.has(thread));
+  const rows = ordered.flatMap((thread): ChosenRow[] => [
+    { kind: 'thread', thread },
+    ...packCalls(trace, byThread.get(thread) ?? [], onlyGrows).map((lane) => rowOf(index, lane)),
+  ]);
   const messages = arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) }));
   return { rows, messages, steps, swimLanes: { durationNs: trace.header.durationNs, folds: [] } };
 }

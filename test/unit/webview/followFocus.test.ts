@@ -8,6 +8,7 @@ import { emptyView, initialState } from '../../../webview/view/openedView.ts';
 /** The result stops at a line, and resolves to the lines in the debugger's bar and in the details, at the moment when the bar changes. */
 function debugOneCall() {
   const store = createStore(initialState(emptyView));
+  const reveals: string[] = [];
   const source = {
     findTask: async () => ({ kind: 'task', index: 0 }),
     detail: async () => ({ title: 'checkout' }),
@@ -20,9 +21,9 @@ function debugOneCall() {
   const context = {
     store,
     source,
-    selecting: { select: async (selection) => store.update({ selection }) },
+    selecting: { select: async (selection, { reveal }) => reveals.push(reveal) && store.update({ selection }) },
     ownLanes: { showStop: async () => {} },
-    navigation: { setDuration() {}, goTo() {} },
+    navigation: { setDuration() {}, goTo() {}, scrollToRow() {} },
   };
   let shown = Promise.withResolvers();
   const setFocus = followFocus({ context } as never, ({ location }) => shown.resolve([location?.line, selectedStopOf(store.get())?.line]));
@@ -33,7 +34,7 @@ function debugOneCall() {
     setFocus({ stops: [stop], focus: { position, asyncFrame: null } });
     return shown.promise;
   };
-  return { store, stopAt };
+  return { store, stopAt, reveals };
 }
 
 it('the bar and the details name the line of each stop within one step, and another selection has its own line', async () => {
@@ -42,4 +43,12 @@ it('the bar and the details name the line of each stop within one step, and anot
   expect(await stopAt(8)).toEqual([8, 8]);
   store.update({ selection: { kind: 'slice', index: 1 } });
   expect(selectedStopOf(store.get())).toBeNull();
+});
+
+it('a stop is not revealed in swim-lanes, which would give way to the time axis if its code has no lane', async () => {
+  const { store, stopAt, reveals } = debugOneCall();
+  await stopAt(7);
+  store.update({ swimLanes: { durationNs: 10, folds: [] } });
+  await stopAt(8);
+  expect(reveals).toEqual(['pan', 'no']);
 });

@@ -14,10 +14,6 @@ function follow(...stops: readonly string[]) {
   });
 }
 
-it('the lanes are held from the first stop since the user has continued', () => {
-  expect(follow('F5 1', 'F10 1', 'F10 2', 'F5 1', 'F10 1').map(({ sinceNs }) => sinceNs)).toEqual([0, 0, 0, 3, 3]);
-});
-
 it('only a step from one request into another is a switch, and it stays one in any frame', () => {
   const leftCalls = follow('F5 1', 'F10 1', 'F10 2', 'frame 2', 'F10 2', 'F5 3', 'F10').map(({ leftCall }) => leftCall);
   expect(leftCalls).toEqual([null, null, 'handle #1', 'handle #1', null, null, null]);
