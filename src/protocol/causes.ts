@@ -28,6 +28,8 @@ export interface CauseStep {
   readonly hue: number;
   readonly from: LanePoint;
   readonly to: LanePoint;
+  /** Set for a callback of Node.js or of a package that only passes the chain on. A list shows it on request. */
+  readonly isRuntime?: true;
 }
 
 /** The numbers of a thread's events by their order with the selected one. */

@@ -126,7 +126,7 @@ it('the timeline of a debugged program is in the panel, follows its stops, steps
   const state = async () => (await page.last('debug')).state;
   tracker.onDidSendMessage({ type: 'event', event: 'stopped', body: { reason: 'step', threadId: 3 } });
   const stop = { sessionId: 'thread', position: { ...position, taskId: 0 }, location: { file: program, line: 9, column: 1 } };
-  const history = [{ timeNs: position.timeNs, followsStep: false, location: stop.location, statement: 'XXX' }];
+  const history = [{ timeNs: position.timeNs, followsStep: false, location: stop.location, statement: 'await sleep(50)' }];
   await expect.poll(state).toEqual({ stops: [stop], focus: { position: stop.position, asyncFrame: null }, history });
   w.debug.fire('onDidChangeActiveStackItem', new w.vscode.DebugStackFrame(session, 3, 1));
   await expect.poll(state).toMatchObject({ focus: { asyncFrame: { name: 'at22', location: { line: 22 } } } });

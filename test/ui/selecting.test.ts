@@ -75,6 +75,8 @@ describe('selection', () => {
   it('a click on a slice lists and announces its causes', async () => {
     await selectHandler();
     expect(await textOf('.chain .step')).toMatch(/^message from crawler.ts to reader 1.*^renderPage #\d+ waited for a timer$/ms);
+    expect(await page.locator('.order').isVisible()).toBe(false);
+    await page.getByText('Order relative to the selection').click();
     expect(await textOf('.order tbody th')).toBe('crawler.ts\nreader 1\nreader 2\napi.ts');
     expect(await textOf('#selection-text')).toContain('cause: message from crawler.ts to reader 1');
   });

@@ -39,6 +39,13 @@ it('the run opens in logical time, and real time has the same rows and selection
   expect(await title()).toEqual([expect.stringMatching(/^Step 2 of/)]);
 });
 
+it('the arrows take steps after a click on Steps', async () => {
+  await page.getByRole('button', { name: 'Steps', exact: true }).click();
+  await page.keyboard.press('ArrowRight');
+  await waitForPaint(page);
+  expect(await title()).toEqual([expect.stringMatching(/^Step 1 of/)]);
+});
+
 it('the keys go through all steps, and the panel has the waits and the output so far', async () => {
   await press('ArrowRight', 'ArrowRight');
   expect(await page.locator('.step-state').innerText()).toMatch(/script.*Waiting.*await/s);

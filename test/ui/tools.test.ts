@@ -54,7 +54,10 @@ it('M measures the selected item, and clicks near its ends snap to the same time
 it('a note can be edited, deleted and restored, and leads to its item after the page was opened again', async () => {
   await selectFirstSlice(page);
   await page.keyboard.press('Shift+M');
+  await page.evaluate(() => navigator.clipboard.writeText('mine'));
   await writeNote(page, 'slow');
+  await waitForPaint(page);
+  expect(await page.evaluate(() => navigator.clipboard.readText()), 'Enter must not also go to the source').toBe('mine');
   await page.getByRole('button', { name: 'Edit note' }).click();
   await writeNote(page, 'slow on CI');
   await page.getByRole('button', { name: 'Delete note' }).click();
@@ -66,13 +69,16 @@ it('a note can be edited, deleted and restored, and leads to its item after the 
   await page.locator('.note-flags button', { hasText: 'slow on CI' }).waitFor();
 });
 
-it('a link and a saved file show another person the same window, selection, rows, filter and notes', async () => {
+it('a link and a saved file show another person the same window, selection, rows, filter, table, ruler and notes', async () => {
   const viewOf = async (shown: Page) => ({
     window: await windowText(shown),
     selection: await shown.locator('[data-page=selection] .headline').allTextContents(),
     rows: await shown.locator('.labels .name').allTextContents(),
     filter: await shown.getByRole('combobox').inputValue(),
     notes: await notesOf(shown),
+    ruler: await shown.locator('.ruler:not([hidden])').allTextContents(),
+    tableFilter: await shown.locator('.table-bar input').inputValue(),
+    table: await shown.locator('.table-panel:not([hidden]) .table-body [data-column=name]').allTextContents(),
   });
   await selectFirstSlice(page);
   await page.locator('.labels [aria-expanded=true] .twist').first().click();
@@ -80,6 +86,12 @@ it('a link and a saved file show another person the same window, selection, rows
   await page.getByRole('option').first().waitFor();
   for (const key of ['w', 'Shift+M']) await page.locator('.timeline').press(key);
   await writeNote(page, '</script><!-- 100% “slow”');
+  await page.mouse.move(0, 0);
+  for (const key of ['m', 'm']) await page.locator('.timeline').press(key);
+  await toast(page, 'Measured');
+  await page.keyboard.press('q');
+  await page.getByRole('textbox', { name: 'Filter the table' }).fill('503');
+  await expect.poll(async () => (await viewOf(page)).table[0], patient).toBe('GET /page/7');
   const share = async (name: string): Promise<void> => {
     await page.getByRole('button', { name: 'Export…', exact: true }).click();
     await page.getByRole('button', { name }).click();
@@ -93,6 +105,7 @@ it('a link and a saved file show another person the same window, selection, rows
     await expect.poll(() => viewOf(other.page), patient).toEqual(await viewOf(page));
     expect(other.pageErrors).toEqual([]);
   }
+  await page.getByRole('button', { name: 'Close the table' }).click();
 });
 
 it('a link with an invalid view changes nothing, and says so', async () => {

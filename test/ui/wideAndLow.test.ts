@@ -63,6 +63,31 @@ it('a click on a finding selects it and moves no lane, and its details open belo
   await page.keyboard.press('Escape');
 });
 
+it('either the details or the table are open below the lanes, and the table has five rows', async () => {
+  const open = async () => [await page.locator('.panel').isVisible(), await page.locator('.table-panel').isVisible()];
+  for (const key of ['v', 'q']) await page.locator('.timeline').press(key);
+  expect(await open()).toEqual([false, true]);
+  const [grid, fifthRow] = [await boxOf('.table-grid'), await boxOf('.table-body > [role=row] >> nth=4')];
+  expect(fifthRow.y + fifthRow.height).toBeLessThanOrEqual(grid.y + grid.height);
+  await page.keyboard.press('v');
+  expect(await open()).toEqual([true, false]);
+  await page.keyboard.press('v');
+});
+
+it('the details of a message start with its ends and its clock, without scrolling', async () => {
+  await page.locator('.timeline').press('/');
+  await page.getByRole('combobox').fill('kind:message');
+  await page.getByRole('option').nth(5).click();
+  await page.locator('.timeline').press('v');
+  const names = page.locator('[data-page=selection] .properties dt');
+  await expect
+    .poll(async () => (await names.allTextContents()).slice(0, 3), { timeout: timeoutMs })
+    .toEqual(['sent', 'received', expect.stringMatching(/^clock/)]);
+  const clock = (await names.nth(2).boundingBox())!;
+  expect(clock.y + clock.height).toBeLessThanOrEqual(viewport.height);
+  for (const key of ['v', 'Escape', 'Escape']) await page.locator('.timeline').press(key);
+});
+
 it('a tall view has its details beside the lanes, although they were closed in the low one', async () => {
   await page.setViewportSize({ width: 1090, height: 800 });
   await page.locator('.panel .findings').waitFor();

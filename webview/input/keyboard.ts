@@ -17,8 +17,13 @@ function isTypedWithAlt(event: KeyboardEvent): boolean {
   return /^[\p{P}\p{S}]$/u.test(event.key) && !event.metaKey && (hasOption || event.getModifierState('AltGraph'));
 }
 
-/** Buttons, lists and scrolled panels need these keys too, so they run commands only while the picture has the focus. */
-const pictureKeys = /^(Shift\+)?(Arrow|Enter|Home)/;
+/** Lists, menus and scrolled panels need the arrows, Home and Enter. A button elsewhere, as in the header, needs only Enter. */
+function needsKey(target: Element, name: string): boolean {
+  const isPicture = target === document.body || target.closest('[role=application]') !== null;
+  if (isPicture || !/^(Shift\+)?(Arrow|Enter|Home)/.test(name)) return false;
+  const isPlainButton = target.matches('button') && target.closest('.panel, [popover], [role=grid], [role=tree]') === null;
+  return !isPlainButton || name.endsWith('Enter');
+}
 
 /** Runs commands for key presses anywhere on the page, except in form fields and open dialogs. */
 export function listenToKeys<Id>(
@@ -36,7 +41,8 @@ export function listenToKeys<Id>(
     // VS Code listens on the window, and would run its own Undo or Go Back. It still gets plain keys, which can end a chord.
     if (event.ctrlKey || event.metaKey || event.altKey) event.stopPropagation();
     if (target.closest('input:not([type=checkbox]), select, textarea, dialog[open]') !== null) return;
-    if (pictureKeys.test(name) && target.closest('[role=application]') === null && target !== document.body) return;
+    // A control that has used the key may be gone by now, as the dialog of a note is after Enter.
+    if (event.defaultPrevented || needsKey(target, name)) return;
     event.preventDefault();
     run(command.id);
   });

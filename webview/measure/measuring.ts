@@ -71,6 +71,17 @@ export class Measuring {
     return wasShown;
   }
 
+  /** Null unless both points are set. */
+  capture(): TimeWindow | null {
+    if (this.#isOpen || this.#measured === null) return null;
+    const { fromNs, toNs } = this.#measured;
+    return { fromNs: Math.min(fromNs, toNs), toNs: Math.max(fromNs, toNs) };
+  }
+
+  restore(measured: TimeWindow | null): void {
+    this.#show(measured, false);
+  }
+
   async #target(): Promise<TimeWindow | null> {
     const { position, range } = this.#context.store.get();
     if (this.#pointer === null) return position ?? range;

@@ -13,13 +13,17 @@ export interface DetailsBar {
   readonly element: HTMLElement;
   showSummary(summary: readonly Child[]): void;
   open(): void;
+  close(): void;
   toggle(): void;
+  /** Calls `listener` whenever the panel is open after a change, also of the layout. */
+  onOpen(listener: () => void): void;
   capture(): OpenDetails;
   restore(state: OpenDetails): void;
 }
 
 export function createDetailsBar(panel: HTMLElement): DetailsBar {
   let state: OpenDetails = { wideAndLow: false, other: true };
+  let onOpen = (): void => undefined;
   const layout = (): keyof OpenDetails => (isWideAndLow() ? 'wideAndLow' : 'other');
   const setOpen = (isOpen: boolean): void => restore({ ...state, [layout()]: isOpen });
   const toggle = (): void => setOpen(!state[layout()]);
@@ -33,6 +37,7 @@ export function createDetailsBar(panel: HTMLElement): DetailsBar {
     panel.hidden = !isOpen;
     opener.ariaExpanded = String(isOpen);
     if (losesFocus) opener.focus();
+    if (isOpen) onOpen();
   }
   restore(state);
   followWideAndLow(() => restore(state));
@@ -40,6 +45,10 @@ export function createDetailsBar(panel: HTMLElement): DetailsBar {
     element: element('div', { class: 'details-bar', role: 'region', 'aria-label': t('Summary') }, summary, opener),
     showSummary: (parts) => afterPress(summary, () => updatePage(summary, ...parts)),
     open: () => setOpen(true),
+    close: () => setOpen(false),
+    onOpen(listener) {
+      onOpen = listener;
+    },
     toggle,
     capture: () => state,
     restore,

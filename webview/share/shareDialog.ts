@@ -26,7 +26,9 @@ export function showShareDialog(
     };
     return button({ class: kind, autofocus: kind === 'primary' }, choose, label);
   };
-  const content = t('The HTML file has the whole trace. It opens in any browser with your time range, selection, rows, filter and notes.');
+  const content = t(
+    'The HTML file has the whole trace. It opens in any browser with your time range, selection, rows, filter, table, ruler and notes.',
+  );
   const warning = element('strong', {}, t('The file contains commands, paths, console output and errors.'));
   // A page saves a copy of itself.
   const aboutValues =

@@ -2,13 +2,15 @@
 
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
-import { type Check, isIndex, isNumber, listOf, nullOr, shape, text } from '../../src/model/checks.ts';
+import { type Check, isIndex, isNumber, listOf, nullOr, optional, shape, text } from '../../src/model/checks.ts';
+import { type ActivityQuery, isActivityQuery } from '../../src/protocol/activityTable.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
 import { isNote, maxNotes, type Note } from '../../src/protocol/notes.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { isStoredMessages, type StoredMessages } from '../host/storedDiagram.ts';
+import type { Measuring } from '../measure/measuring.ts';
 import type { ViewSwitch } from '../messages/switchViews.ts';
 import type { Notebook } from '../notes/notebook.ts';
 import type { ViewSnapshot } from '../state/viewState.ts';
@@ -30,6 +32,16 @@ interface SharedView extends Pick<ViewSnapshot, 'window' | 'scrollTop'> {
   /** Both are absent in version 1. */
   readonly version?: number;
   readonly messages?: StoredMessages;
+  /** Both are absent before version 7. */
+  readonly ruler?: TimeWindow | null;
+  readonly table?: ActivityQuery | null;
+}
+
+/** The tools whose state is shared too. */
+interface SharedTools {
+  readonly notebook: Notebook;
+  readonly views: ViewSwitch;
+  readonly measuring: Measuring;
 }
 
 const isTime = (value: unknown): value is number => isNumber(value) && Math.abs(value) <= Number.MAX_SAFE_INTEGER;
@@ -46,15 +58,16 @@ const hasFirstFields: Check<Omit<SharedView, 'version' | 'messages'>> = shape({
   reference: nullOr(isBookmark),
   rows: isRowsBookmark,
   notes: listOf(isNote, maxNotes),
+  ruler: optional(nullOr(isWindow)),
+  table: optional(nullOr(isActivityQuery)),
 });
 const isSharedView = (value: unknown): value is SharedView =>
   hasFirstFields(value) && (!('messages' in value) || isStoredMessages(value.messages));
 
 /** Resolves to JSON. */
 export async function captureSharedView(
-  { context: { store, source }, trace }: ViewParts,
-  notebook: Notebook,
-  views: ViewSwitch,
+  { context: { store, source }, trace, panels }: ViewParts,
+  { notebook, views, measuring }: SharedTools,
 ): Promise<string> {
   const { window, scrollTop, range, selection, reference, rowOptions } = store.get();
   const loaded = trace.overview.excerpt ?? window;
@@ -71,11 +84,13 @@ export async function captureSharedView(
     reference: reference && (await source.bookmark(reference)),
     rows: await source.bookmarkRows(rowOptions),
     notes: notebook.get().notes.slice(0, maxNotes),
+    ruler: measuring.capture(),
+    table: panels.table.capture(),
   } satisfies SharedView & Record<keyof ViewSnapshot, unknown>);
 }
 
 /** Rejects, and changes nothing, unless `json` is a valid view of this run. */
-export async function showSharedView(parts: ViewParts, notebook: Notebook, views: ViewSwitch, json: string): Promise<void> {
+export async function showSharedView(parts: ViewParts, { notebook, views, measuring }: SharedTools, json: string): Promise<void> {
   const { source, store, navigation, selecting } = parts.context;
   const view = parseSharedView(json);
   if (view?.startedAt !== parts.trace.overview.startedAt) throw new Error(t('The shared view is damaged, or belongs to another run.'));
@@ -89,6 +104,8 @@ export async function showSharedView(parts: ViewParts, notebook: Notebook, views
   const selection = view.selection && (await source.findBookmark(view.selection));
   const reference = view.reference && (await source.findBookmark(view.reference));
   if (selection !== null) await selecting.select(selection, { reveal: 'no', reference });
+  measuring.restore(view.ruler ?? null);
+  parts.panels.table.restore(view.table ?? null);
   if (view.messages !== undefined) views.restore(view.messages);
 }
 

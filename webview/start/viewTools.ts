@@ -27,7 +27,8 @@ export function addViewTools(
   const measuring = new Measuring(context, area);
   const { notebook, add, undoDelete } = connectNotes(parts);
   const views = new ViewSwitch(parts, saved, saveView);
-  host.sharing.onView((view) => void showSharedView(parts, notebook, views, view).catch(onError));
+  const shared = { notebook, views, measuring };
+  host.sharing.onView((view) => void showSharedView(parts, shared, view).catch(onError));
   return {
     toggleMessages: () => views.toggle(),
     views,
@@ -40,7 +41,7 @@ export function addViewTools(
     addNote: () => void add().catch(onError),
     restoreNote: undoDelete,
     share: () =>
-      void captureSharedView(parts, notebook, views).then(
+      void captureSharedView(parts, shared).then(
         (view) => showShareDialog(context, view, parts.trace.overview, views.shown?.exportButtons() ?? stepExportButtons(parts)),
         onError,
       ),

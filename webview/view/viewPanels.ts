@@ -1,5 +1,6 @@
 // The panels around the timeline, and the commands that their buttons and the keyboard run.
 
+import { isWideAndLow } from '../dom/wideAndLow.ts';
 import { legendHue } from '../draw/drawRows.ts';
 import { type Command, type CommandId, withBindings } from '../input/commands.ts';
 import { createHelp } from '../panels/dialogs.ts';
@@ -48,6 +49,7 @@ export function createViewPanels(
   const help = createHelp(commands, host.doubleClick);
   const side = createSidePanel(context);
   const table = createTablePanel(context, () => lanes.timeline.focus());
+  openOneAtATime(side, table);
   const runCommand = createRunCommand({
     ...context,
     ...actions,
@@ -84,6 +86,12 @@ export function createViewPanels(
       if (legend.dialog.open) legend.paint(theme.colors);
     },
   };
+}
+
+/** A wide and low view has room below its lanes for either the details or the table. */
+function openOneAtATime({ bar }: SidePanel, table: TablePanel): void {
+  table.onToggle((isOpen) => isOpen && isWideAndLow() && bar.close());
+  bar.onOpen(() => isWideAndLow() && table.restore(null));
 }
 
 /** Connects the search box to the filter of the timeline, in both directions. */

@@ -38,15 +38,18 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
   const arrows = picture.arrows.filter(isInView);
   const heads = picture.heads.filter(isInView);
   const selected = picture.steps[focus.step];
-  const labels = [...Map.groupBy(steps, ({ row }) => row).values()].flatMap((own) =>
-    own.flatMap((step, at) => labelStep(step, own[at + 1], frame)),
-  );
+  const stepsByRow = Map.groupBy(steps, ({ row }) => row);
+  const labels = [...stepsByRow.values()].flatMap((own) => own.flatMap((step, at) => labelStep(step, own[at + 1], frame)));
   const captions = arrows.flatMap((arrow) => captionArrow(arrow, frame));
   const textsByLine = Map.groupBy([...labels, ...captions], ({ y }) => y);
   const textsOn = (row: number): readonly Text[] =>
     [-0.5, 0, 0.5].flatMap((line) => textsByLine.get(middleOf(row, frame) + line * lineHeight) ?? []);
   const cycleLeft = leftOfCycle(picture.cycle, pixelOf(picture.cycleX, frame), pixelOf(picture.width, frame));
-  const texts = [...labels, ...captions, ...waits.flatMap((wait) => captionWait(wait, textsOn(wait.row), cycleLeft, frame))];
+  const takenOn = (row: number): readonly Pick<Box, 'x' | 'width'>[] => [
+    ...textsOn(row).map(({ x, text }) => ({ x, width: frame.measure(text) + padding })),
+    ...(stepsByRow.get(row) ?? []).map((step) => columnOf(step, frame)),
+  ];
+  const texts = [...labels, ...captions, ...waits.flatMap((wait) => captionWait(wait, takenOn(wait.row), cycleLeft, frame))];
   return [
     ...(selected === undefined ? [] : [{ kind: 'box', ...columnOf(selected, frame), ink: 'accent', style: 'tinted' } as const]),
     ...heads.map((head) => underlineHead(head, frame)),
@@ -62,9 +65,10 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
   ];
 }
 
-/** The numbers of the steps for the axis, as many as have room. `y`: their middle. */
+/** The numbers of the steps for the axis, as many as have room, and the count of those that end out of view. `y`: their middle. */
 export function drawStepNumbers(picture: StepPicture, frame: StepFrame, y: number): readonly Shape[] {
-  const later = picture.steps.filter(({ fromX }) => fromX > frame.toX).length + picture.omitted;
+  const isCut = ({ toX }: Extent): boolean => pixelOf(toX, frame) > frame.width + 1;
+  const later = picture.steps.filter(isCut).length + picture.omitted;
   const more = later === 0 ? '' : t('{0} more →', formatCount(later));
   const right = frame.width - (later === 0 ? 0 : frame.measure(more) + 4 * padding);
   const shapes: Shape[] = later === 0 ? [] : [{ kind: 'text', x: right + 2 * padding, y, text: more, ink: 'foreground' }];
@@ -180,12 +184,17 @@ function drawWait({ row, fromX, readyX, toX }: Part<'waits'>, frame: StepFrame):
   return parts.filter(({ width }) => width > 0);
 }
 
-/** `others`: the texts on its row, which come first. */
-function captionWait(wait: Part<'waits'>, others: readonly Text[], maxRight: number, frame: StepFrame): readonly Text[] {
+/** `others`: the texts and steps on its row, which come first. */
+function captionWait(
+  wait: Part<'waits'>,
+  others: readonly Pick<Box, 'x' | 'width'>[],
+  maxRight: number,
+  frame: StepFrame,
+): readonly Text[] {
   const { target, duration, isOpen } = wait;
   if (!isOpen && duration === '') return [];
   const { x, width } = columnOf({ fromX: wait.fromX, toX: wait.readyX }, frame);
-  const ends = others.filter((other) => other.x < x + width).map((other) => other.x + frame.measure(other.text) + padding);
+  const ends = others.filter((other) => other.x < x + width - 1).map((other) => other.x + other.width);
   const left = Math.max(x, ...ends);
   const texts = isOpen ? openWaitTexts(wait) : [`${target}  ${duration}`, duration, ''];
   const right = Math.min(x + width, maxRight);

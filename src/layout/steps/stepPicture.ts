@@ -51,6 +51,8 @@ export interface ShownStep extends TimeRange {
   readonly location: SourceLocation | null;
   /** What it has printed, sent, received, read, written or locked, in words. */
   readonly effects: readonly string[];
+  /** Set if it has computed for long: its effects, and among them its duration. */
+  readonly wordsOnBar?: readonly string[];
   /** Whether it has done none of that, so that its words only say how it ends. */
   readonly isPlain: boolean;
   /** Until when its call stays on the stack, below the calls that it starts. */
@@ -135,9 +137,9 @@ export function openWaitTexts({ target, location, isStuck }: ShownWait): readonl
 
 const maxLabelLength = 48;
 
-/** Its effects, or else its line. */
-export function stepLabel({ effects, location }: ShownStep): string {
-  if (effects.length === 0) return location === null ? t('code') : `:${location.line}`;
-  const text = effects.slice(0, maxLabelLength).join(', ');
+/** Its words, or else its line. */
+export function stepLabel({ effects, wordsOnBar: words = effects, location }: ShownStep): string {
+  if (words.length === 0) return location === null ? t('code') : `:${location.line}`;
+  const text = words.slice(0, maxLabelLength).join(', ');
   return text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1).toWellFormed()}…`;
 }

@@ -18,10 +18,10 @@ export function withHighBars(rows: readonly Row[]): readonly Row[] {
   return rows.map((row) => (row.kind === 'tasks' ? { ...row, barHeight, barTop: (row.height - barHeight) / 2 } : row));
 }
 
-/** Breaks at the space that is nearest to the middle, but not between a name and its value. One word stays one line. */
+/** Breaks at the space that is nearest to the middle, but not between a name and its value, or a time and its unit. One word stays one line. */
 export function breakInTwo(text: string): readonly string[] {
   const middle = (text.length - 1) / 2;
-  const spaces = Array.from(text.matchAll(/(?<!:) /g), ({ index }) => index);
+  const spaces = Array.from(text.matchAll(/(?<!:) (?!(?:[nµm]?s|min)\b)/g), ({ index }) => index);
   const [at] = spaces.sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
   return at === undefined ? [text] : [text.slice(0, at), text.slice(at + 1)];
 }

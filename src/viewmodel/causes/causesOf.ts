@@ -2,7 +2,7 @@
 
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
-import { momentOfEvent } from '../../analysis/causes/step.ts';
+import { type ChainStep, momentOfEvent } from '../../analysis/causes/step.ts';
 import type { ClockIndex } from '../../analysis/clocks/clocks.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { returnedHandlerOf } from '../../analysis/hangs/returnedHandlers.ts';
@@ -17,7 +17,8 @@ import type { EventIndex, SpanIndex, WaitIndex } from '../../model/trace/indexes
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import type { CauseStep, Causes, ThreadOrder } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import type { Detail } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';
@@ -35,7 +36,8 @@ import { eventOfItem } from './eventOfItem.ts';
 import { lanePoint, lanesOfThreads } from './lanePoint.ts';
 import { mayHaveLedTo } from './unknownOrder.ts';
 
-const maxCauses = 6;
+/** Callbacks of the runtime count only towards `withRuntime`. */
+const maxCauses = { listed: 6, withRuntime: 18 };
 const maxEffects = 4;
 
 const endTexts: Readonly<Record<ChainEnd, string>> = {
@@ -56,10 +58,10 @@ export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
   if (anchor === null) return null;
   const event = eventOfItem(index, selection);
   const chain: CauseChain = anchor.point === null ? { steps: [], end: 'unknown', block: -1 } : findCauses(index.trace, anchor.point);
-  const latest = chain.steps.slice(0, maxCauses + 1).map((step) => describeStep(index, step));
+  const latest = describeChain(index, chain.steps.slice(0, maxCauses.withRuntime + 1));
   // A wait for a timer, for example, is itself the last step of its chain.
   const skipped = latest[0]?.select.kind === selection.kind && latest[0].select.index === selection.index ? 1 : 0;
-  const steps = latest.slice(skipped, skipped + maxCauses);
+  const steps = withinLimits(latest.slice(skipped));
   return {
     title: titleOf(index, selection, anchor),
     waitStartNs: selection.kind === 'wait' && anchor.step.kind !== 'waited' ? index.trace.waits.startNs.at(selection.index) : undefined,
@@ -70,6 +72,25 @@ export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
     point: lanePoint(index.trace, momentOfEvent(index.trace, event)),
     ...describeOrder(open.clocks, event),
   };
+}
+
+/** The longest step is a part of the answer, whoever's code it is. */
+function describeChain(index: TraceIndex, steps: readonly ChainStep[]): readonly CauseStep[] {
+  const longestNs = Math.max(...steps.map(({ from, to }) => to.atNs - from.atNs));
+  return steps.map((step) => {
+    const isLongest = longestNs > 0 && step.to.atNs - step.from.atNs === longestNs;
+    return { ...describeStep(index, step), ...(!isLongest && isRuntimeCallback(index.trace, step) && { isRuntime: true }) };
+  });
+}
+
+function isRuntimeCallback(trace: Trace, step: ChainStep): boolean {
+  if (step.kind !== 'ran' && step.kind !== 'resumed' && step.kind !== 'woke') return false;
+  return !isUserTask(trace, trace.slices.task[step.slice]);
+}
+
+function withinLimits(steps: readonly CauseStep[]): readonly CauseStep[] {
+  const lastListed = steps.filter(({ isRuntime }) => !isRuntime).at(maxCauses.listed - 1);
+  return steps.slice(0, lastListed === undefined ? maxCauses.withRuntime : steps.indexOf(lastListed) + 1);
 }
 
 /** The steps of the chain that lie within a wait, the latest first. */

@@ -2,7 +2,7 @@
 //
 //     a race       the calls that share the state        a note for each read and write
 //     a deadlock   the parties of its cycle              a note for each lock that they get and want
-//     a failure    the call, and those that wait for it  its last step
+//     a failure    the call, and those that led to it    its last step
 //     an error     the calls that it has passed          a note where it is thrown, and where it is caught
 
 import { ancestorsUpTo } from '../../analysis/ancestors.ts';
@@ -10,6 +10,7 @@ import type { Evidence, Finding, LockCall, Party } from '../../analysis/findings
 import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { areLocksNamed, lockNameOf } from '../../analysis/steps/lockNames.ts';
 import type { RowSubject } from '../../layout/rows/rowLayout.ts';
+import { eventCode, functionCodes, markCode } from '../../model/codes.ts';
 import type { Column, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -74,7 +75,10 @@ function failedCallsOf(trace: Trace, finding: Finding): readonly TaskIndex[] {
 }
 
 function tasksOf(trace: Trace, { evidence, accesses = [] }: Finding): readonly TaskIndex[] {
-  const tasks = evidence.slice(0, maxEvidence).map((row) => taskOfEvidence(trace, row));
+  // Node.js reports a rejection after the callback that has run last, which may have no part in it.
+  const isReport = ({ kind, index }: Evidence): boolean =>
+    kind === 'event' && trace.events.kind[index] === eventCode.mark && trace.events.detail[index] === markCode.unhandledRejection;
+  const tasks = evidence.slice(0, maxEvidence).flatMap((row) => (isReport(row) ? [] : taskOfEvidence(trace, row)));
   return [...new Set([...tasks, ...accesses.map(({ task }) => task)])].filter((task) => task >= 0);
 }
 
@@ -83,11 +87,13 @@ function partiesOf({ cycle = [] }: Finding): readonly Party[] {
   return cycle.length <= maxEvidence && cycle.every(({ task }) => task !== undefined) ? cycle : [];
 }
 
-/** Those that were in progress until its end, from the innermost. */
+/** From the innermost: the functions whose calls have started it, and whatever else was in progress until its end. */
 function callersOf(trace: Trace, call: TaskIndex): readonly TaskIndex[] {
   const creators = ancestorsUpTo(trace, call, () => false).slice(1);
-  const isCaller = (task: TaskIndex): boolean => isUserTask(trace, task) && taskEnd(trace, task) >= taskEnd(trace, call);
-  return creators.filter(isCaller).slice(0, maxCallers);
+  const firstCallback = creators.findIndex((task) => !functionCodes.has(trace.tasks.kind[task]));
+  const hasStarted = (task: TaskIndex, at: number): boolean => isUserCall(trace, task) && (firstCallback < 0 || at < firstCallback);
+  const outlasts = (task: TaskIndex): boolean => isUserTask(trace, task) && taskEnd(trace, task) >= taskEnd(trace, call);
+  return creators.filter((task, at) => hasStarted(task, at) || outlasts(task)).slice(0, maxCallers);
 }
 
 function notesOfAccesses({ accesses = [], errorSteps = [] }: Finding): Notes {

@@ -24,7 +24,7 @@ import { t } from '../../text/translate.ts';
 import { taskName } from '../labels.ts';
 import { arrowNamesOf, timeOfRequest, withPeer } from './callArrows.ts';
 import { describeWaits } from './describeWaits.ts';
-import { type Words, wordsOfStep } from './stepWords.ts';
+import { type Words, withComputation, wordsOfStep } from './stepWords.ts';
 import { findStops } from './stoppedCalls.ts';
 
 /** A view gets the whole picture at once, and again with each update of a live run. */
@@ -50,6 +50,8 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
     const macrotask = hasAllCallbacks ? macrotaskOf(trace, slices[0]) : -1;
     const followsHiddenCallback = macrotask >= 0 && isJobQueue(queue) && !shownBlocks.has(macrotask);
     const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? [], stops);
+    // The work of a debugger counts as running time.
+    const onBar = stops === undefined ? withComputation(trace, step, words) : words;
     return {
       number: step.number ?? at + 1,
       row: rowOfTask.get(task)!,
@@ -58,9 +60,10 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       after: followsHiddenCallback ? queueOf(trace, macrotask) : null,
       macrotask,
       effects: words.map(({ text }) => text),
-      isPlain: words.every(({ isEnding }) => isEnding),
+      ...(onBar !== words && { wordsOnBar: onBar.map(({ text }) => text) }),
+      isPlain: onBar.every(({ isEnding }) => isEnding),
       onStackToNs: trace.slices.task[slices.at(-1)!] === task ? Math.max(toNs, trace.slices.endNs.at(slices.at(-1)!)) : toNs,
-      anchors: anchorsOf(words),
+      anchors: anchorsOf(onBar),
       output: outputOf(step),
       isMarked: step.isMarked || effects.some(({ isMarked }) => isMarked),
       signature: `${trace.tasks.lane[task]} ${location?.line} ${queue} ${outputOf(step).some(isCut) ? step.fromNs : ''}`,

@@ -1,15 +1,18 @@
 // Says in words what a step has done.
 
+import { timeByState } from '../../analysis/account/threadStates.ts';
 import type { Effect, EffectKind } from '../../analysis/steps/effects.ts';
 import type { Ending } from '../../analysis/steps/endings.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { defaultThresholds } from '../../model/contract/launch.ts';
 import { type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { displayName } from '../../text/displayName.ts';
+import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { targetOf } from './describeWaits.ts';
 import type { RecordedStop } from './stoppedCalls.ts';
@@ -59,6 +62,18 @@ export function wordsOfStep(trace: Trace, step: Step, ofMessages: readonly Words
   return text === ''
     ? words
     : [...words, { atNs: toNs, text, isEnding: true, location: words.length === 0 ? sourceLocation(trace, ending.source ?? 0) : null }];
+}
+
+/** Adds the length of a step that has computed for as long as a stall, at the place among its words where it has taken that time. */
+export function withComputation(trace: Trace, { thread, fromNs, toNs, slices }: Step, words: readonly Words[]): readonly Words[] {
+  const wasPaused = slices.length > 1;
+  if (wasPaused || toNs - fromNs < defaultThresholds.stallNs) return words;
+  const { running, blocked } = timeByState(trace, thread, fromNs, toNs);
+  if (running + blocked < defaultThresholds.stallNs) return words;
+  const times = [fromNs, ...words.map(({ atNs }) => atNs), toNs];
+  const gaps = times.slice(1).map((atNs, at) => atNs - times[at]);
+  const longest = gaps.reduce((found, gap, at) => (gap > gaps[found] ? at : found), 0);
+  return words.toSpliced(longest, 0, { atNs: times[longest] + gaps[longest] / 2, text: t('runs for {0}', formatDuration(toNs - fromNs)) });
 }
 
 function wordsOfStandstill({ header }: Trace, { fromNs, toNs }: Step): readonly Words[] {

@@ -42,6 +42,17 @@ describe('causes', () => {
     expect((await sourceOfTrace(trace).causes({ kind: 'wait', index: 0 })).largest.text).toBe('f waited for a timer');
   });
 
+  it('mark the callbacks of Node.js, which leave room for six other links', async () => {
+    const source = sourceOfTrace(sampleTrace());
+    const all = await Promise.all(Array.from({ length: 200 }, (_, index) => source.causes({ kind: 'wait', index })));
+    const chains = all.map(({ cause }) => cause.steps);
+    const ofRuntime = chains.flat().filter(({ isRuntime }) => isRuntime);
+    expect(ofRuntime.map(({ text }) => text)).toContainEqual(expect.stringMatching(/callback in/));
+    expect(ofRuntime.filter(({ text }) => /fetchPage|renderPage/.test(text.split(' ')[0]))).toEqual([]);
+    expect(Math.max(...chains.map((steps) => steps.filter(({ isRuntime }) => !isRuntime).length))).toBe(6);
+    expect(Math.max(...chains.map(({ length }) => length))).toBeGreaterThan(6);
+  });
+
   it('show the equal waits of a loop as one step', async () => {
     expect(await listOf('cause', `A: enter(f) ${sleep} ${sleep} ${sleep} x exit(f) exit`)).toContain('f waited for a timer ×3');
   });

@@ -5,21 +5,26 @@ import { grayHue } from '../../../src/layout/hue.ts';
 import type { ArrowLines } from '../../../src/layout/threads/threadGeometry.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { middleOf, type Scale, xOf } from '../scale.ts';
-import { setFont } from '../text.ts';
+import { fitText, setFont } from '../text.ts';
 import type { VisibleMessages } from '../threads/drawMessages.ts';
 import type { MessagePath, Segment } from '../threads/messagePaths.ts';
 import { fitsAmong, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from '../threads/tags.ts';
+import { type Bar, barsAtEnd, barsOf, liesOn } from './barsUnderCaptions.ts';
 
 /** The distance in pixels between the places that are tried. */
 const step = 4;
 /** A clock that is further along its arrow would seem to belong to the other end. */
 const clockReach = 0.4;
+/** Further from both ends of its arrow, a name would stand beside the bars of other calls. */
+const endPixels = 16;
 /** What a place costs, in pixels of distance from the preferred end of its arrow. */
-const costs = { doubt: 900, arrow: 400, run: 300, wait: 120, ownLane: 40 };
+const costs = { doubt: 900, arrow: 400, run: 300, wait: 120, thread: 120, ownLane: 40 };
 /** A name could belong to any arrow that is this close to it. */
 const doubtPixels = 8;
 /** Half of the length of an arrowhead. */
 const headRadius = 4.5;
+/** The first few letters of a name say nothing. */
+const minShortenedWidth = 56;
 
 interface Place {
   readonly tag: Tag;
@@ -28,7 +33,17 @@ interface Place {
   readonly isInOwnLane: boolean;
 }
 
-/** Arrows choose first. Returns what it has written. */
+const bothEnds = ['send', 'receive'] as const;
+type End = (typeof bothEnds)[number];
+
+interface Caption {
+  readonly path: MessagePath;
+  readonly text: string;
+  /** Those of the arrows that it names. */
+  readonly own: ReadonlySet<Segment>;
+}
+
+/** Arrows choose first. No caption lies on another one, or on the bar of another item. Returns what it has written. */
 export function drawCaptions(
   ctx: CanvasRenderingContext2D,
   tile: Tile,
@@ -38,18 +53,17 @@ export function drawCaptions(
 ): readonly Tag[] {
   const tags: Tag[] = [];
   const segments = arrows.flatMap(({ paths }) => paths.flatMap((path) => path.segments));
-  const runs = [...boxesOf(tile.slices, tile, scale), ...boxesOf(tile.strips, tile, scale)];
-  const waits = boxesOf(tile.waits, tile, scale);
+  const bars = barsOf(tile, scale);
   const crossings = (tag: Tag): number => segments.filter((segment) => crosses(segment, tag)).length;
   const heads = arrows.flatMap(({ paths }) => paths.map(headOf));
   const isFree = ({ tag }: Place): boolean => fitsAmong(tag, tags, scale) && fitsAmong(tag, heads, scale);
-  const costOf = ({ tag, cost, isInOwnLane }: Place, own: ReadonlySet<Segment>): number => {
+  const costOf = ({ tag, cost, isInOwnLane }: Place, own: ReadonlySet<Segment>, ownBars: readonly Bar[]): number => {
     const around = { ...tag, left: tag.left - doubtPixels, width: tag.width + 2 * doubtPixels };
     const near = segments.filter((segment) => crosses(segment, around));
     const rivals = isInOwnLane ? segments.filter((segment) => endsBeside(segment, around)) : near;
     const isInDoubt = rivals.some((segment) => !own.has(segment));
     const ofArrows = near.filter((segment) => crosses(segment, tag)).length * costs.arrow;
-    const ofBars = (fitsAmong(tag, runs, scale) ? 0 : costs.run) + (fitsAmong(tag, waits, scale) ? 0 : costs.wait);
+    const ofBars = Math.max(0, ...ownBars.filter((bar) => liesOn(tag, bar)).map(({ kind }) => costs[kind]));
     return cost + ofArrows + ofBars + (isInDoubt ? costs.doubt : 0);
   };
   const write = (tag: Tag | undefined, color: string, hasHalo: boolean): void => {
@@ -57,21 +71,36 @@ export function drawCaptions(
     tags.push(tag);
     writeTag(ctx, tag, color, hasHalo ? theme.background : null);
   };
+  const findPlace = (lines: ArrowLines, end: End, { path, text: whole, own }: Caption): Tag | undefined => {
+    const ends = {
+      send: { row: lines.fromRow[path.line], x: path.segments[0].x0 },
+      receive: { row: lines.toRow[path.line], x: path.segments.at(-1)!.x1 },
+    };
+    const hasClocks = Boolean(lines.captions?.[path.line].receive);
+    const ownBars = bothEnds.flatMap((each) => barsAtEnd(bars, each, ends[each].row, ends[each].x));
+    const reach = tagWidth(ctx, whole) + headRadius;
+    const isNear = ({ left, right }: Bar): boolean =>
+      right > Math.min(ends.send.x, ends.receive.x) - reach && left < Math.max(ends.send.x, ends.receive.x) + reach;
+    const otherBars = bars.filter((bar) => isNear(bar) && !ownBars.includes(bar));
+    const laneEnds: readonly End[] = hasClocks ? [end] : bothEnds;
+    const rooms = ownBars.filter(({ kind }) => kind !== 'thread').map(({ left, right }) => right - left - headRadius - 2 * tagPadding);
+    for (const text of hasClocks ? [whole] : shorterTexts(ctx, whole, Math.max(0, ...rooms))) {
+      const width = tagWidth(ctx, text);
+      const inLanes = laneEnds.flatMap((each) => placesInLane(ends[each].row, ends[each].x, { text, width }, scale));
+      const [best] = [...placesAlong(path, end, text, width, hasClocks ? clockReach : 1), ...inLanes]
+        .filter((place) => isFree(place) && !otherBars.some((bar) => liesOn(place.tag, bar)))
+        .map((place) => ({ tag: place.tag, cost: costOf(place, own, ownBars) }))
+        .sort((a, b) => a.cost - b.cost);
+      if (best !== undefined) return best.tag;
+    }
+    return undefined;
+  };
   setFont(ctx, `600 ${tagFont(theme)}`);
   for (const { lines, paths } of arrows)
-    for (const end of ['send', 'receive'] as const)
-      for (const { path, text, own } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
-        const { line, segments: parts } = path;
-        const hasClocks = Boolean(lines.captions?.[line].receive);
-        const width = tagWidth(ctx, text);
-        const inLanes = {
-          send: placesInLane(lines.fromRow[line], parts[0].x0, { text, width }, scale),
-          receive: placesInLane(lines.toRow[line], parts.at(-1)!.x1, { text, width }, scale),
-        };
-        const along = placesAlong(path, end, text, width, hasClocks ? clockReach : 1);
-        const places = [...along, ...inLanes[end], ...(hasClocks ? [] : inLanes.receive)].filter(isFree);
-        const [best] = places.map((place) => ({ tag: place.tag, cost: costOf(place, own) })).sort((a, b) => a.cost - b.cost);
-        write(best?.tag, lines.hue[path.line] === grayHue ? theme.dim : theme.hues[lines.hue[path.line]].fill, true);
+    for (const end of bothEnds)
+      for (const caption of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
+        const hue = lines.hue[caption.path.line];
+        write(findPlace(lines, end, caption), hue === grayHue ? theme.dim : theme.hues[hue].fill, true);
       }
   setFont(ctx, tagFont(theme));
   const calls = boxesOf(tile.calls, tile, scale);
@@ -84,12 +113,19 @@ export function drawCaptions(
   return tags;
 }
 
+/** The whole text, the text without its untraced peer, and its start within `room`. */
+function shorterTexts(ctx: CanvasRenderingContext2D, text: string, room: number): ReadonlySet<string> {
+  const withoutPeer = text.replace(/ [←→] \S+/, '');
+  const start = room < minShortenedWidth ? withoutPeer : fitText(ctx, withoutPeer, room);
+  return new Set([text, withoutPeer, start || withoutPeer]);
+}
+
 /** Arrows between the same lanes that have one name and no room for it between them share a caption, such as `line ×10`. */
 function joinBursts(
   ctx: CanvasRenderingContext2D,
   paths: readonly MessagePath[],
   textOf: (path: MessagePath) => string,
-): readonly { readonly path: MessagePath; readonly text: string; readonly own: ReadonlySet<Segment> }[] {
+): readonly Caption[] {
   const keyOf = (path: MessagePath): string => `${path.segments[0].y0} ${path.segments.at(-1)!.y1} ${textOf(path)}`;
   const bursts: { path: MessagePath; count: number; segments: Segment[] }[] = [];
   const latest = new Map<string, (typeof bursts)[number]>();
@@ -140,7 +176,9 @@ function placesAlong({ segments }: MessagePath, end: 'send' | 'receive', text: s
   const segment = segments[end === 'send' ? 0 : segments.length - 1];
   const [fromY, toY] = end === 'send' ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
   const count = Math.max(1, Math.min(100, (Math.abs(toY - fromY) * reach - tagHeight / 2) / step));
+  const isAtAnEnd = (at: number): boolean => at * step <= endPixels || Math.abs(toY - fromY) - tagHeight - at * step <= endPixels;
   return Array.from({ length: count }, (_, at) => {
+    if (!isAtAnEnd(at)) return [];
     const top = Math.round(fromY + Math.sign(toY - fromY) * (tagHeight / 2 + at * step) - tagHeight / 2);
     const [left, right] = extentAt(segment, top);
     return [right + 1, left - 1 - width].map((x) => ({ tag: { text, width, top, left: x }, cost: at * step, isInOwnLane: false }));

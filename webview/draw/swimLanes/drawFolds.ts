@@ -40,12 +40,16 @@ export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Th
 export function foldLabel(fold: Fold): string {
   const duration = formatDuration(spanOf(fold));
   if (fold.hides !== undefined) return `${fold.hides} · ${duration}`;
-  if (fold.kind === 'pause') return `⋯ ${duration} ⋯`;
+  if (fold.kind === 'pause') return lengthLabel(fold);
   if (fold.kind === 'idle') return t('no request for {0}', duration);
   return fold.kind === 'starting' ? t('{0} starting', duration) : t('{0} waiting', duration);
 }
 
-/** Above each fold that is wholly in view. Next to another one, a label has only the length or what is hidden, or is left out. */
+function lengthLabel(fold: Fold): string {
+  return `⋯ ${formatDuration(spanOf(fold))} ⋯`;
+}
+
+/** Above each fold that is wholly in view. Next to another one, a label gets shorter, but never so that it reads as a time of the axis. */
 export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly Tag[] {
   const shown = drawnFolds(scale).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
   const middles = shown.map((fold) => (xOf(scale, fold.fromNs) + xOf(scale, fold.toNs)) / 2);
@@ -53,9 +57,10 @@ export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly 
     // Each label stays on its side of the middle between two folds.
     const from = at === 0 ? 0 : (middles[at - 1] + middles[at]) / 2;
     const to = at === shown.length - 1 ? scale.width : (middles[at] + middles[at + 1]) / 2;
-    const text = tagWidth(ctx, foldLabel(fold)) <= to - from ? foldLabel(fold) : (fold.hides ?? formatDuration(spanOf(fold)));
+    const text = [foldLabel(fold), fold.hides ?? lengthLabel(fold), '⋯'].find((each) => tagWidth(ctx, each) <= to - from);
+    if (text === undefined) return [];
     const width = tagWidth(ctx, text);
-    return width > to - from ? [] : [{ text, width, top: 0, left: Math.max(from, Math.min(to - width, middles[at] - width / 2)) }];
+    return [{ text, width, top: 0, left: Math.max(from, Math.min(to - width, middles[at] - width / 2)) }];
   });
 }
 

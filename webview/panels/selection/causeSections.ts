@@ -4,6 +4,7 @@ import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { CauseStep, Causes, PairOrder, ThreadOrder } from '../../../src/protocol/causes.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
+import { disclosure } from '../../dom/disclosure.ts';
 import { type Child, element } from '../../dom/element.ts';
 import { keyHint, pageHeading, section } from '../../dom/sections.ts';
 import type { CommandId } from '../../input/commands.ts';
@@ -24,20 +25,29 @@ const note = (text: string): Child => (text === '' ? null : element('p', { class
 export function causeSections(causes: Causes, trail: Trail, actions: SelectionActions): Child[] {
   const itemOf = (move: Move): StepItem => ({ step: move.step, go: () => actions.move(move) });
   const chain = [...movesBack(trail, 'cause').map(itemOf), { step: causes.own, go: null }, ...movesOn(causes, trail, 'cause').map(itemOf)];
-  const list = stepList(chain, true, actions);
-  const own = chain.findIndex(({ go }) => go === null);
-  const earlier = chain.findIndex(({ step }, at) => at > own && step.to.atNs <= (causes.waitStartNs ?? -1));
-  list?.children[earlier]?.before(element('li', { class: 'dim' }, element('span'), t('Before the wait:')));
+  const listed = chain.filter(({ step, go }) => go === null || !step.isRuntime);
+  const whole =
+    listed.length < chain.length
+      ? disclosure('runtime', t('With the callbacks of Node.js and packages'), chainList(chain, causes, actions))
+      : null;
   const effects = stepList(movesOn(causes, trail, 'effect').map(itemOf), false, actions);
   const largest = causes.largest && stepList([itemOf({ step: causes.largest, trail: noTrail })], false, actions);
   return [
     largest ? section(t('Largest cause'), null, largest) : null,
-    section(causes.title, keyHint(actions.keyOf('cause'), t('earlier')), list, note(causes.cause.end)),
+    section(causes.title, keyHint(actions.keyOf('cause'), t('earlier')), chainList(listed, causes, actions), whole, note(causes.cause.end)),
     section(t('What it led to'), keyHint(actions.keyOf('effect'), t('later')), effects, note(causes.effect.end)),
     causes.order.length < 2
       ? null
-      : section(t('Order relative to the selection'), t('events'), orderTable(causes.order), note(causes.orderSummary)),
+      : disclosure('order', t('Order relative to the selection'), orderTable(causes.order), note(causes.orderSummary)),
   ];
+}
+
+function chainList(chain: readonly StepItem[], { waitStartNs = -1 }: Causes, links: LinkActions): HTMLElement | null {
+  const list = stepList(chain, true, links);
+  const own = chain.findIndex(({ go }) => go === null);
+  const earlier = chain.findIndex(({ step }, at) => at > own && step.to.atNs <= waitStartNs);
+  list?.children[earlier]?.before(element('li', { class: 'dim' }, element('span'), t('Before the wait:')));
+  return list;
 }
 
 function orderTable(order: readonly ThreadOrder[]): HTMLElement {

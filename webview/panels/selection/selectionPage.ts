@@ -23,21 +23,41 @@ export function selectionPage(
 ): Child[] {
   const { causes, trail, pair } = selected;
   if (pair !== null) return [...pairSections(pair, actions), orderButton(selected, actions)];
-  const copy = button({ class: 'link', 'aria-label': t('Copy details') }, () => actions.run('copy'), t('Copy'));
-  const facts = detail.facts.flatMap(({ name, value }) => [element('dt', {}, name), element('dd', {}, ...phraseNodes(value, actions))]);
-  if (causes !== null) facts.unshift(element('dt', {}, t('kind')), element('dd', {}, detail.kind));
+  // The answer about a message is where it was sent and received.
+  const isMessage = selected.selection?.kind === 'message';
+  const facts = propertySection(detail, { isMessage, hasKind: causes !== null }, actions);
   return [
     heading(detail, selected, actions),
+    isMessage ? facts : null,
     actions.debugButton?.() ?? null,
     detail.work === undefined ? null : workSection(detail.work, causes?.own.hue ?? 0, actions),
     values,
     computed,
     ...(causes === null ? [] : [...causeSections(causes, trail, actions), orderButton(selected, actions)]),
-    facts.length === 0 ? null : section(t('Properties'), copy, element('dl', { class: 'properties' }, ...facts)),
+    isMessage ? null : facts,
     history(detail, actions),
     ...thingDisclosures(detail, selected, actions),
     vectorClock(detail),
   ];
+}
+
+function propertySection(
+  detail: Detail,
+  { isMessage, hasKind }: Record<'isMessage' | 'hasKind', boolean>,
+  actions: SelectionActions,
+): Child {
+  const factOf = (name: string, text: string): Detail['facts'] => (text === '' ? [] : [{ name, value: [{ text }] }]);
+  const kind = factOf(t('kind'), hasKind ? detail.kind : '');
+  const counts = detail.vectorClock.map(({ thread, value }) => `${thread}: ${formatCount(value)}`);
+  const owner = detail.vectorClock.find(({ own }) => own)?.thread;
+  const clock = factOf(owner === undefined ? t('clock') : t('clock of {0}', owner), counts.join(' · '));
+  const afterEnds = detail.facts.findIndex(({ name }) => name === t('received')) + 1;
+  const facts = isMessage ? [...detail.facts.toSpliced(afterEnds, 0, ...clock), ...kind] : [...kind, ...detail.facts];
+  if (facts.length === 0) return null;
+
+  const copy = button({ class: 'link', 'aria-label': t('Copy details') }, () => actions.run('copy'), t('Copy'));
+  const entries = facts.flatMap(({ name, value }) => [element('dt', {}, name), element('dd', {}, ...phraseNodes(value, actions))]);
+  return section(t('Properties'), copy, element('dl', { class: 'properties' }, ...entries));
 }
 
 function heading({ title, kind, source, lead, canAskWhy }: Detail, { causes, position }: Selected, actions: SelectionActions): HTMLElement {

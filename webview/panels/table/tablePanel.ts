@@ -23,6 +23,10 @@ export interface TablePanel {
   toggle(kind?: TableKind): void;
   /** Opens the table, if it is closed. */
   showFailed(kind: TableKind): void;
+  /** Null while it is closed. */
+  capture(): ActivityQuery | null;
+  /** Null closes it. The focus stays where it is, unless that is in the table. */
+  restore(query: ActivityQuery | null): void;
   onToggle(listener: (isOpen: boolean) => void): void;
   /** See {@link TableGrid.selectAt}. */
   selectAt(event: MouseEvent): Promise<Point>;
@@ -51,7 +55,7 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
     onError,
   );
   let shown: Overview | undefined;
-  let onToggle: (isOpen: boolean) => void = () => undefined;
+  const toggleListeners: ((isOpen: boolean) => void)[] = [];
 
   function summary(): string {
     const all = Object.values(shown?.activities ?? {}).reduce((sum, count) => sum + count, 0);
@@ -76,9 +80,19 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
     // The slowest are what users look for.
     change({ sort, isDescending: sort === pages.query.sort ? !pages.query.isDescending : sort === 'duration' });
   }
+  function setOpen(isOpen: boolean): void {
+    panel.hidden = !isOpen;
+    for (const listener of toggleListeners) listener(isOpen);
+  }
+  function restore(query: ActivityQuery | null): void {
+    if (query === null && panel.matches(':focus-within')) leave();
+    setOpen(query !== null);
+    if (query === null) return;
+    filters.input.value = query.filter;
+    change(query);
+  }
   function toggle(kind?: TableKind): void {
-    panel.hidden = !panel.hidden;
-    onToggle(!panel.hidden);
+    setOpen(panel.hidden !== false);
     if (panel.hidden) return leave();
     void pages.setQuery(kind === undefined ? {} : { kind, onlyFailed: false });
     paint();
@@ -96,9 +110,9 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
       change({ kind, onlyFailed: true });
     },
     selectAt: (event) => grid.selectAt(event),
-    onToggle(listener) {
-      onToggle = listener;
-    },
+    capture: () => (panel.hidden ? null : pages.query),
+    restore,
+    onToggle: (listener) => void toggleListeners.push(listener),
     show(overview, live) {
       shown = overview;
       reload(live);
@@ -122,6 +136,7 @@ function columnsOf({ activities, counts }: Overview, { kind }: ActivityQuery): r
 
 interface Filters {
   readonly elements: readonly HTMLElement[];
+  readonly input: HTMLInputElement;
   show(query: ActivityQuery, counts: Overview['activities']): void;
 }
 
@@ -147,6 +162,7 @@ function createFilters(change: (query: Partial<ActivityQuery>) => void, enterGri
   const kinds = [null, ...tableKinds].map((kind): readonly [TableKind | null, HTMLElement] => [kind, button({}, () => change({ kind }))]);
   const failed: HTMLElement = button({}, () => change({ onlyFailed: failed.ariaPressed !== 'true' }), t('Failed'));
   return {
+    input,
     elements: [input, ...kinds.map(([, each]) => each), failed],
     show(query, counts) {
       failed.ariaPressed = String(query.onlyFailed);

@@ -3,6 +3,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawCaptions } from '../../../../webview/draw/swimLanes/drawCaptions.ts';
+import { foldTags } from '../../../../webview/draw/swimLanes/drawFolds.ts';
+import { setFont } from '../../../../webview/draw/text.ts';
 import { messagePaths } from '../../../../webview/draw/threads/messagePaths.ts';
 import { tagHeight } from '../../../../webview/draw/threads/tags.ts';
 import { emptyTile, lines } from '../../../../webview/panels/legend/sampleTiles.ts';
@@ -13,11 +15,11 @@ const theme = { hues: rows.map(() => ({ fill: 'blue' })), font: 'sans-serif' };
 const ctx = { measureText: () => ({ width: 60 }), fillText: () => null, strokeText: () => null };
 
 /** An arrow has x and row of both its ends. Its name is its index. */
-function captionsOf(arrows) {
+function captionsOf(arrows, tile = emptyTile) {
   const messages = { ...lines(...arrows), captions: arrows.map((_, at) => ({ send: `${at}`, receive: '' })) };
   const paths = messagePaths({ messages, originNs: 0 }, scale);
   return {
-    tags: drawCaptions(ctx, emptyTile, [{ lines: messages, paths }], scale, theme),
+    tags: drawCaptions(ctx, tile, [{ lines: messages, paths }], scale, theme),
     ends: paths.map(({ segments }) => segments.at(-1)),
   };
 }
@@ -32,6 +34,39 @@ it('no name covers the head of an arrow', () => {
     expect(tags.filter(coversHead)).toEqual([]);
   });
   fc.assert(property);
+});
+
+it('no name lies on another name, or on a bar other than those at the ends of its arrow', () => {
+  // Each lane has calls of 100 pixels: a slice, then a wait. An arrow leads from the end of one slice to the start of a later one.
+  const calls = rows.flatMap((_, row) => [0, 1, 2, 3, 4].map((at) => ({ row, left: 100 * at, split: 100 * at + 30 + 8 * row })));
+  const table = (boxes) => Object.fromEntries(['from', 'to', 'row'].map((name, at) => [name, Float32Array.from(boxes, (box) => box[at])]));
+  const arrow = fc.tuple(fc.nat(3), fc.nat(7), fc.nat(7)).filter(([, from, to]) => from !== to);
+  let written = 0;
+  const property = fc.property(fc.uniqueArray(arrow, { minLength: 1, maxLength: 8, selector: String }), fc.nat(7), (arrows, emptyRow) => {
+    const drawn = calls.filter(({ row }) => row !== emptyRow);
+    const runs = drawn.map(({ row, left, split }) => [left, split, row]);
+    const waits = drawn.map(({ row, left, split }) => [split, left + 100, row]);
+    const ends = arrows.map(([at, from, to]) => [100 * at + 30 + 8 * from, from, 100 * at + 100, to]);
+    const { tags } = captionsOf(ends, { ...emptyTile, slices: table(runs), waits: table(waits) });
+    for (const { text, left, top, width } of tags) {
+      const [fromX, fromRow, toX, toRow] = ends[Number(text)];
+      const covers = ([from, to, row]) => left + 2 < to && left + width - 2 > from && top + 2 < row * 30 + 25 && top + 11 > row * 30 + 5;
+      const isOwn = ([from, to, row]) => (row === fromRow && [from, to].includes(fromX)) || (row === toRow && [from, to].includes(toX));
+      expect([...runs, ...waits].filter((bar) => covers(bar) && !isOwn(bar))).toEqual([]);
+      const overlaps = (other) => Math.abs(other.top - top) < tagHeight && other.left < left + width && left < other.left + other.width;
+      expect(tags.filter(overlaps)).toHaveLength(1);
+    }
+    written += tags.length;
+  });
+  fc.assert(property);
+  expect(written).toBeGreaterThan(100);
+});
+
+it('the shortened label of a fold does not read as a time of the axis', () => {
+  const folds = [100, 190, 280].map((fromNs) => ({ kind: 'waiting', fromNs, toNs: fromNs + 20, shownNs: 20 }));
+  const measured = { measureText: (text) => ({ width: 7 * text.length }) };
+  setFont(measured, 'seven pixels a letter');
+  expect(foldTags(measured, { ...scale, folds }).map(({ text }) => text)[1]).toMatch(/^⋯ 20.*⋯$/);
 });
 
 it('arrows that lie on each other have their names in the lanes of their own ends', () => {

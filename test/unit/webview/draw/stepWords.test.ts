@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { loadTrace } from '../../../../src/host/traces/loadTrace.ts';
 import { textWidth } from '../../../../src/layout/diagram/shapes.ts';
 import { newViewOptions } from '../../../../src/layout/rows.ts';
-import { drawSteps, pixelOf } from '../../../../src/layout/steps/drawSteps.ts';
+import { drawStepNumbers, drawSteps, pixelOf, unfoldedSteps } from '../../../../src/layout/steps/drawSteps.ts';
 import { stepLabel } from '../../../../src/layout/steps/stepPicture.ts';
 import { unknownAwaited } from '../../../../src/model/wire/records.ts';
 import { replay } from '../../../../src/replay/replay.ts';
@@ -33,6 +33,47 @@ it.each([700, 450])('each bar that is in view at %i pixels holds all of its word
   const wordsOf = (texts) => texts.flatMap((text) => text.split(' ')).sort();
   expect(wordsOf(inBars.map(({ text }) => text))).toEqual(wordsOf(steps.map(stepLabel)));
   expect(inBars.length).toBeGreaterThan(steps.length);
+});
+
+async function frameOf(program: string) {
+  const { rows, swimLanes } = await sourceOfTrace(loadTrace(storedPathOf(program)).trace).rows({ ...newViewOptions, axis: 'logical' });
+  const { picture } = swimLanes;
+  const bars = rows.map(({ y, barTop, barHeight, hue }) => ({ top: y + barTop, height: barHeight, hue }));
+  return { picture, frame: { fromX: 0, toX: picture.width, width: picture.width, height: 400, bars, measure: textWidth } };
+}
+
+it.each(['deadlock/example.ts', 'read-await-write/example.ts', 'data-race/example.ts'])(
+  'no words of %s lie on another step, at any scale',
+  async (program) => {
+    const { picture, frame: whole } = await frameOf(program);
+    for (const scale of [0.2, 0.4, 0.7, 1, 2]) {
+      const frame = { ...whole, width: whole.width * scale };
+      const texts = drawSteps(picture, frame, noFocus).filter(({ kind }) => kind === 'text');
+      for (const { x, y, text } of texts) {
+        const overlaps = (left, right) => x + 1 < right && x + textWidth(text) - 1 > left;
+        const isOnRow = (row) => y > frame.bars[row].top && y < frame.bars[row].top + frame.bars[row].height;
+        const covered = unfoldedSteps(picture).filter(({ row, fromX, toX }) => isOnRow(row) && overlaps(fromX * scale, toX * scale));
+        expect(covered.filter((step) => !stepLabel(step).includes(text.replace(/…$/, ''))).map(stepLabel), `${text} at ${scale}`).toEqual(
+          [],
+        );
+        expect(
+          texts.filter((other) => Math.abs(other.y - y) < 10 && overlaps(other.x, other.x + textWidth(other.text))).length,
+        ).toBeLessThan(2);
+      }
+    }
+  },
+);
+
+it('the axis counts a step that is only partly in view', async () => {
+  const { picture, frame } = await frameOf('read-await-write/example.ts');
+  const textsUpTo = (toX) => drawStepNumbers(picture, { ...frame, toX }, 0).map(({ text }) => text);
+  expect(textsUpTo(picture.steps.at(-1).toX - 10)).toContain('1 more →');
+  expect(textsUpTo(picture.width).join()).not.toContain('more');
+});
+
+it('a step that computes for long says so, before what it does afterwards', async () => {
+  const { picture } = await frameOf('event-loop-blocked/example.ts');
+  expect(picture.steps.map(stepLabel)).toContainEqual(expect.stringMatching(/^runs for [\d.]+\sm?s/));
 });
 
 it('a run stays in logical time when its repetitions are unfolded, however wide it gets', async () => {
