@@ -154,7 +154,11 @@ const hasCalls = shape({
   calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 100)),
   notes: optional(listOf(shape({ task: isIndex, atNs: isNumber, text: text(), location: nullOr(isLocation) }), 100)),
   finding: optional(
-    shape({ failed: listOf(isIndex, 100), cycle: listOf(shape({ task: isIndex, waitsFor: isIndex }), 100), isError: isBoolean }),
+    shape({
+      failed: listOf(isIndex, 100),
+      cycle: listOf(shape({ task: isIndex, waitsFor: isIndex, name: optional(text()) }), 100),
+      isError: isBoolean,
+    }),
   ),
 });
 const isRowSubject = (value: unknown): value is RowSubject => isRowItem(value) && hasCalls(value);

@@ -50,7 +50,7 @@ export function holdLanes(parts: ViewParts): HeldLanes {
     },
     clear() {
       const current = new Set(state?.stops.map(({ position }) => position.timeNs));
-      clearedStops = new Set(state?.history.map(({ timeNs }) => timeNs)).difference(current);
+      clearedStops = new Set(state?.history.map(({ timeNs }) => timeNs).filter((timeNs) => !current.has(timeNs)));
       findingCalls.clear();
       if (current.size === 0) ownLanes.endStop().catch(onError);
       update();

@@ -33,8 +33,8 @@ interface SharedView extends Pick<ViewSnapshot, 'window' | 'scrollTop'> {
   readonly version?: number;
   readonly messages?: StoredMessages;
   /** Both are absent before version 7. */
-  readonly ruler?: TimeWindow | null;
-  readonly table?: ActivityQuery | null;
+  readonly ruler?: TimeWindow | null | undefined;
+  readonly table?: ActivityQuery | null | undefined;
 }
 
 /** The tools whose state is shared too. */

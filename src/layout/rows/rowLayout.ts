@@ -104,8 +104,8 @@ export function isStopSubject(subject: RowSubject | undefined): boolean {
 export interface FindingMarks {
   /** The calls whose last step has failed, or has begun a wait that never ends. */
   readonly failed: readonly number[];
-  /** Empty unless it is a deadlock. */
-  readonly cycle: readonly { readonly task: number; readonly waitsFor: number }[];
+  /** Empty unless it is a deadlock. `name`: what the text of the finding calls the party, unless that is its thread. */
+  readonly cycle: readonly { readonly task: number; readonly waitsFor: number; readonly name?: string | undefined }[];
   readonly isError: boolean;
 }
 

@@ -140,6 +140,7 @@ function withMargins(needs: readonly Need[], cycleWidth: number, minWidth: numbe
     needOf({ fromNs: 0, toNs: firstNs }, widths.margin),
     ...needs,
     needOf({ fromNs: lastNs, toNs: lastNs }, widths.margin + cycleWidth),
-    needOf({ fromNs: 0, toNs: lastNs + minStepNs }, minWidth),
+    // The spare room follows the margin, in which the open waits end.
+    ...(minWidth > 0 ? [needOf({ fromNs: 0, toNs: lastNs + 2 * minStepNs }, minWidth)] : []),
   ];
 }

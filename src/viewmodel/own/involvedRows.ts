@@ -5,7 +5,7 @@ import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import { type Effect, type EffectKind, effectsOf, sentStatementsOf } from '../../analysis/steps/effects.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
-import type { RowSubject } from '../../layout/rows/rowLayout.ts';
+import type { FindingMarks, RowSubject } from '../../layout/rows/rowLayout.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
@@ -46,8 +46,9 @@ export function involvedRows(index: TraceIndex, subject: Involved, { showsAllSte
   const arrows = content.arrows.filter((_, at) => isAmongSteps(sentNs[at]));
   const calls = [...new Set([...content.calls, ...steps.map(({ task }) => task)])].sort(byStart(trace));
   const bands = bandsOf(index, { calls, arrows, steps });
-  const cycle = finding?.cycle.map(({ task, waitsFor }) => ({ task: laneOf(task), waitsFor: laneOf(waitsFor) })) ?? [];
-  return { ...bands, rows: withRequests(index, bands.rows, subject), ...(finding && { finding: { ...finding, cycle } }) };
+  const cycle = finding?.cycle.map((link) => ({ ...link, task: laneOf(link.task), waitsFor: laneOf(link.waitsFor) })) ?? [];
+  const rows = withRequests(index, withPartyNames(bands.rows, cycle), subject);
+  return { ...bands, rows, ...(finding && { finding: { ...finding, cycle } }) };
 }
 
 interface ContentOptions {
@@ -91,6 +92,15 @@ function decidingPart({ header }: Trace, steps: readonly Step[]): readonly Step[
   const firstMarked = steps.findIndex(isMarkedStep);
   if (firstMarked < 0 || header.isRunning || steps.length <= maxSteps) return steps.slice(-maxSteps);
   return steps.slice(Math.max(0, firstMarked - leadingSteps)).slice(0, maxSteps);
+}
+
+/** The party of a deadlock can be an anonymous callback, which the finding names after the function around it. */
+function withPartyNames(rows: readonly ChosenRow[], cycle: FindingMarks['cycle']): readonly ChosenRow[] {
+  return rows.map((row) => {
+    if (row.kind !== 'item') return row;
+    const name = cycle.find(({ task }) => row.calls?.tasks.includes(task))?.name;
+    return name === undefined || row.label.includes(name) ? row : { ...row, label: `${name} · ${row.label}` };
+  });
 }
 
 /** Says for which request or test each lane works, if they differ in that. */

@@ -38,7 +38,9 @@ export function subjectOfFinding(trace: Trace, finding: Finding): RowSubject {
   const parties = partiesOf(finding);
   const notes = [...notesOfAccesses(finding), ...notesOfLocks(parties)].slice(0, maxListed);
   const waiters = parties.map(({ task, wants }) => wants?.task ?? task!);
-  const cycle = waiters.map((task, at) => ({ task, waitsFor: parties[(at + 1) % parties.length].task! }));
+  const isInOneThread = new Set(waiters.map((task) => trace.tasks.thread[task])).size === 1;
+  const nameOf = ({ name }: Party): { name?: string } => (isInOneThread && typeof name === 'string' ? { name } : {});
+  const cycle = waiters.map((task, at) => ({ task, waitsFor: parties[(at + 1) % parties.length].task!, ...nameOf(parties[at]) }));
   const ofCycle = [...parties.map(({ task }) => task!), ...waiters];
   const failedCalls = isAboutOrder(finding) ? [] : failedCallsOf(trace, finding);
   const ofError = finding.errorSteps?.map(({ task }) => task) ?? [];

@@ -100,8 +100,13 @@ function describeCycle(index: TraceIndex, rowOfTask: ReadonlyMap<number, number>
   const { trace } = index;
   const { thread } = trace.tasks;
   if (!cycle.every(({ task, waitsFor }) => rowOfTask.has(task) && rowOfTask.has(waitsFor))) return [];
-  return cycle.map(({ task, waitsFor }) => {
-    const name = thread[task] === thread[waitsFor] ? taskName(index, waitsFor) : threadName(trace, thread[waitsFor]);
+  const nameOfParty = (task: number, at: number): string => {
+    const { name = '' } = cycle[at];
+    const isUnique = cycle.filter((each) => each.name === name).length === 1;
+    return isUnique && !taskName(index, task).includes(name) ? name : taskName(index, task);
+  };
+  return cycle.map(({ task, waitsFor }, at) => {
+    const name = thread[task] === thread[waitsFor] ? nameOfParty(waitsFor, (at + 1) % cycle.length) : threadName(trace, thread[waitsFor]);
     const text = name.length <= maxNameLength ? name : `…${name.slice(1 - maxNameLength).toWellFormed()}`;
     return { fromRow: rowOfTask.get(task)!, toRow: rowOfTask.get(waitsFor)!, text: t('for {0}', text) };
   });

@@ -40,14 +40,14 @@ export function describeWaits(index: TraceIndex, { own }: RowLayout, steps: read
     const toNs = Math.min(nextStartNs(wait), Math.max(fromNs, trace.header.durationNs) + 1);
     const readyNs = Math.min(toNs, Math.max(fromNs, queuedFrom(trace, wait)));
     const isEndedByLane = rowOfTask.has(events.task[waits.wokenBy[wait]]);
-    const isOpen = nextStartNs(wait) === Infinity;
+    const isOpen = nextStartNs(wait) === Infinity && readyNs === toNs;
     return {
       wait,
       fromNs,
       toNs,
       readyNs,
-      isOpen: isOpen && readyNs === toNs,
-      isStuck: isOpen && readyNs === toNs && trace.header.ended !== null,
+      isOpen,
+      isStuck: isOpen && trace.header.ended !== null,
       row: rowOfTask.get(task)!,
       name: taskName(index, task),
       location: sourceLocation(trace, waits.source[wait] || (isOfOperation ? sourceOfCall(trace, task) : 0)),

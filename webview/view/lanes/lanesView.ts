@@ -107,7 +107,10 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       if (focusedFor?.state === store.get() && focusedFor.theme === theme) return;
       focusedFor = { state: store.get(), theme };
       const { position, range, cursorNs, selection } = store.get();
-      const selected = position === null || selection?.kind === 'lane' ? null : { interval: position, row: position.row };
+      // The stops of a debugger divide a step into several slices.
+      const step = pictureOf(store.get())?.steps[currentStepOf(store.get())];
+      const pausedStep = step !== undefined && step.slices.length > 1 ? step : undefined;
+      const selected = position === null || selection?.kind === 'lane' ? null : { interval: pausedStep ?? position, row: position.row };
       const causes = causeShapes(store.get(), scale());
       const origins = originArrows(store.get(), scale());
       renderer.drawFocus({ causes, origins, selected, range: range && { area: range, rows: store.get().rows }, cursorNs }, scale(), theme);
