@@ -51,13 +51,20 @@ it('M measures the selected item, and clicks near its ends snap to the same time
   expect(await page.locator('.ruler').textContent()).toBe('149 ms');
 });
 
+it('Enter in a note does not also go to the source, which would replace the clipboard', async () => {
+  await page.locator('.timeline').press('n');
+  await page.locator('[data-page=selection] .page-heading [data-link=source]').waitFor();
+  await page.keyboard.press('Shift+M');
+  await page.evaluate(() => navigator.clipboard.writeText('mine'));
+  await writeNote(page, '');
+  await waitForPaint(page);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine');
+});
+
 it('a note can be edited, deleted and restored, and leads to its item after the page was opened again', async () => {
   await selectFirstSlice(page);
   await page.keyboard.press('Shift+M');
-  await page.evaluate(() => navigator.clipboard.writeText('mine'));
   await writeNote(page, 'slow');
-  await waitForPaint(page);
-  expect(await page.evaluate(() => navigator.clipboard.readText()), 'Enter must not also go to the source').toBe('mine');
   await page.getByRole('button', { name: 'Edit note' }).click();
   await writeNote(page, 'slow on CI');
   await page.getByRole('button', { name: 'Delete note' }).click();
