@@ -24,7 +24,8 @@ import { t } from '../../text/translate.ts';
 import { taskName } from '../labels.ts';
 import { arrowNamesOf, timeOfRequest, withPeer } from './callArrows.ts';
 import { describeWaits } from './describeWaits.ts';
-import { type Words, wordsOfStep } from './stepWords.ts';
+import { type Words, withComputation, wordsOfStep } from './stepWords.ts';
+import { findStops } from './stoppedCalls.ts';
 
 /** A view gets the whole picture at once, and again with each update of a live run. */
 const maxSteps = 3000;
@@ -42,11 +43,15 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
   const { arrows, wordsByStep } = attachMessages(index, layout, steps);
   const shownBlocks = new Set(steps.map(({ slices }) => blockOf(trace, slices[0])));
   const hasAllCallbacks = traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
+  const { debugged } = layout.options;
+  const stops = debugged && findStops(trace, debugged.stops);
   const describe = (step: Step, at: number): ShownStep => {
     const { task, thread, slices, queue, location, fromNs, toNs, effects } = step;
     const macrotask = hasAllCallbacks ? macrotaskOf(trace, slices[0]) : -1;
     const followsHiddenCallback = macrotask >= 0 && isJobQueue(queue) && !shownBlocks.has(macrotask);
-    const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? []);
+    const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? [], stops);
+    // The work of a debugger counts as running time.
+    const onBar = stops === undefined ? withComputation(trace, step, words) : words;
     return {
       number: step.number ?? at + 1,
       row: rowOfTask.get(task)!,
@@ -55,9 +60,10 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       after: followsHiddenCallback ? queueOf(trace, macrotask) : null,
       macrotask,
       effects: words.map(({ text }) => text),
-      isPlain: words.every(({ isEnding }) => isEnding),
+      ...(onBar !== words && { wordsOnBar: onBar.map(({ text }) => text) }),
+      isPlain: onBar.every(({ isEnding }) => isEnding),
       onStackToNs: trace.slices.task[slices.at(-1)!] === task ? Math.max(toNs, trace.slices.endNs.at(slices.at(-1)!)) : toNs,
-      anchors: anchorsOf(words),
+      anchors: anchorsOf(onBar),
       output: outputOf(step),
       isMarked: step.isMarked || effects.some(({ isMarked }) => isMarked),
       signature: `${trace.tasks.lane[task]} ${location?.line} ${queue} ${outputOf(step).some(isCut) ? step.fromNs : ''}`,
@@ -84,6 +90,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
     waits: describeWaits(index, layout, steps),
     arrows: [...wakeUps, ...arrows].filter(isInRange),
     omitted: all.length - steps.length,
+    onlyGrows: debugged !== undefined && finding === undefined,
     ...(finding && { finding: { cycle: describeCycle(index, rowOfTask, finding), markInk: finding.isError ? 'alarm' : 'warning' } }),
   };
 }
@@ -93,8 +100,13 @@ function describeCycle(index: TraceIndex, rowOfTask: ReadonlyMap<number, number>
   const { trace } = index;
   const { thread } = trace.tasks;
   if (!cycle.every(({ task, waitsFor }) => rowOfTask.has(task) && rowOfTask.has(waitsFor))) return [];
-  return cycle.map(({ task, waitsFor }) => {
-    const name = thread[task] === thread[waitsFor] ? taskName(index, waitsFor) : threadName(trace, thread[waitsFor]);
+  const nameOfParty = (task: number, at: number): string => {
+    const { name = '' } = cycle[at];
+    const isUnique = cycle.filter((each) => each.name === name).length === 1;
+    return isUnique && !taskName(index, task).includes(name) ? name : taskName(index, task);
+  };
+  return cycle.map(({ task, waitsFor }, at) => {
+    const name = thread[task] === thread[waitsFor] ? nameOfParty(waitsFor, (at + 1) % cycle.length) : threadName(trace, thread[waitsFor]);
     const text = name.length <= maxNameLength ? name : `…${name.slice(1 - maxNameLength).toWellFormed()}`;
     return { fromRow: rowOfTask.get(task)!, toRow: rowOfTask.get(waitsFor)!, text: t('for {0}', text) };
   });

@@ -40,14 +40,14 @@ export function describeWaits(index: TraceIndex, { own }: RowLayout, steps: read
     const toNs = Math.min(nextStartNs(wait), Math.max(fromNs, trace.header.durationNs) + 1);
     const readyNs = Math.min(toNs, Math.max(fromNs, queuedFrom(trace, wait)));
     const isEndedByLane = rowOfTask.has(events.task[waits.wokenBy[wait]]);
-    const isOpen = nextStartNs(wait) === Infinity;
+    const isOpen = nextStartNs(wait) === Infinity && readyNs === toNs;
     return {
       wait,
       fromNs,
       toNs,
       readyNs,
-      isOpen: isOpen && readyNs === toNs,
-      isStuck: isOpen && readyNs === toNs && trace.header.ended !== null,
+      isOpen,
+      isStuck: isOpen && trace.header.ended !== null,
       row: rowOfTask.get(task)!,
       name: taskName(index, task),
       location: sourceLocation(trace, waits.source[wait] || (isOfOperation ? sourceOfCall(trace, task) : 0)),
@@ -76,7 +76,7 @@ function queuedFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   return isJobQueue(queue) && waker >= 0 ? Math.max(readyNs, events.timeNs.at(waker)) : readyNs;
 }
 
-function targetOf(trace: Trace, wait: WaitIndex): string {
+export function targetOf(trace: Trace, wait: WaitIndex): string {
   const keyword = keywordOfWait(trace, wait);
   const isOfCallback = keyword === 'start' || keyword === 'next';
   if (isOfCallback) return t('waits {0}', t(taskTraits[taskKinds[trace.tasks.kind[trace.waits.task[wait]]]].waits));
