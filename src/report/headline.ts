@@ -14,11 +14,12 @@ import { isIdleServer, isServer } from '../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../analysis/path/pathParts.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { verdictOf } from '../analysis/simulation.ts';
+import { ownRunLengthOf } from '../analysis/stopDelay.ts';
 import { servedKinds } from '../model/codes.ts';
 import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import { sumOf } from '../model/sumOf.ts';
-import { runLengthOf, runOf, threadOfEnding } from '../model/trace/runs.ts';
+import { runOf, threadOfEnding } from '../model/trace/runs.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
@@ -72,7 +73,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   if (excerpt !== null) return t('{0} of a run of {1}', formatDuration(excerpt.toNs - excerpt.fromNs), formatDuration(excerpt.runNs));
   // The critical path is that of one run.
   const last = threadOfLastRun(trace);
-  const durationNs = runLengthOf(trace, last);
+  const durationNs = ownRunLengthOf(trace, last);
   const duration = formatDuration(durationNs);
   if (endingOf(ended) === 'stopped' || hasPassedOnStop(trace)) {
     const lead = t('Stopped after {0}', formatDuration(timeUntilEnding(trace)));
@@ -92,7 +93,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
 }
 
 function timeUntilEnding(trace: Trace): number {
-  return runLengthOf(trace, threadOfEnding(trace));
+  return ownRunLengthOf(trace, threadOfEnding(trace));
 }
 
 function describePassed(trace: Trace, tests: string): string {

@@ -29,6 +29,8 @@ export interface Arrangement {
   /** The CSS variables that the splitters have set. */
   readonly sizes: string;
   readonly openDetails: OpenDetails;
+  /** Whether the run had recorded values. */
+  readonly hasValues: boolean;
   /** For another run of the same command; null unless the user has switched the view. */
   readonly choice: { readonly command: string; readonly view: ViewName } | null;
   /** For another run of the same command; null unless the user has zoomed or panned. */

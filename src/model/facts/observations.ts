@@ -14,7 +14,7 @@ import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import { memoryDoubts, memorySteps } from '../kinds/memorySteps.ts';
 import { recordedOrigins } from '../kinds/nameOrigins.ts';
 import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
-import { fileModes, holderKinds, snapshotOutcomes, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
+import { fileModes, holderKinds, snapshotOutcomes, stageStates, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
 import { codeOwners, tracerWorks } from '../kinds/timeKinds.ts';
 import { tracerLimits } from '../kinds/tracerLimits.ts';
 import { copyNames, trialSteps } from '../schedule/trials.ts';
@@ -669,6 +669,10 @@ const rows = {
   callTakes: { activity: 'number' },
   /** The site has called the function that has made the send or write of the last `sendSite`. */
   sendCaller: {},
+  /** One stream is piped into another. */
+  streamPiped: { thing: 'number', target: 'number' },
+  /** The state of a piped stream has changed, as read between callbacks. It starts as `idle`. */
+  stageState: { thing: 'number', state: stageStates as typeof stageStates },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -135,6 +135,7 @@ const inOtherTests = {
   'e2e/messages/messageNames.test.ts': ['messageField'],
   'e2e/backends/serviceCommands.test.ts': ['command', 'answerHandled', 'serviceOpened', 'serviceClosed', 'commandContent'],
   'e2e/backends/streamedResponses.test.ts': ['responseStreamed'],
+  'e2e/timing/stageStates.test.ts': ['streamPiped', 'stageState'],
   'e2e/backends/outgoingCalls.test.ts': ['link'],
   'e2e/timing/timeFacts.test.ts': ['busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
   'e2e/messages/asideMessages.test.ts': ['chosenField'],
