@@ -12,6 +12,7 @@ it('records the route, the outcome and the end of each request', async () => {
     { name: 'GET /shops/:id/orders/:order', outcome: 'succeeded', detail: 'HTTP 200' },
     { name: 'GET /shops/:id/orders/:order', outcome: 'failed', detail: 'HTTP 500' },
     { name: 'GET (not found)', outcome: 'succeeded', detail: 'HTTP 404' },
+    { name: 'GET /stop', outcome: 'succeeded', detail: 'HTTP 200' },
   ]);
   expect(requests[0].endNs).toBeLessThanOrEqual(requests[1].startNs as number);
 });

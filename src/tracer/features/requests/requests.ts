@@ -93,7 +93,7 @@ class Requests {
 
   /** To be called when the handle of a socket or a server is closed. */
   closing(handle: object): void {
-    for (let open = Connection.close(handle); open !== undefined; open = open.next) this.#end(open, false);
+    for (let open = Connection.close(handle); open !== undefined; open = open.next) this.#end(open, isWritten(open, handle));
     if (dataProperty(handle, 'onconnection') === undefined) return;
     Connection.forEachOldest(({ exchange, activity, startNs }) => {
       if (activity === undefined || exchange.server !== ownerOf(handle)) return;
@@ -191,6 +191,14 @@ class Requests {
     const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
     return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }
+}
+
+/**
+ * Whether the system has the whole response. `server.close()` right after `end()` closes the socket before the event `finish`.
+ * A pipelined response keeps its output until its turn.
+ */
+function isWritten({ exchange: { response } }: OpenRequest, handle: { readonly writeQueueSize?: number }): boolean {
+  return dataProperty(response, 'finished') === true && dataProperty(response, 'outputSize') === 0 && handle.writeQueueSize === 0;
 }
 
 function resultOf({ request, response: { statusCode } }: Exchange, name: string, isSent: boolean, site: number): ActivityResult {
