@@ -107,7 +107,7 @@ it('clicks and keys during the first frame act on what it shows', async () => {
 
 it('damaged first answers are ignored', async () => {
   const page = await openChanged((html) => html.replaceAll('{"overview":', '{"overview"'));
-  await page.locator('[data-page=time] .bars').waitFor({ state: 'attached' });
+  await page.locator('[data-page=time] .bars').first().waitFor({ state: 'attached' });
   expect(await page.getByRole('treeitem', { name: 'reader 1' }).count()).toBeGreaterThan(0);
 });
 

@@ -69,7 +69,7 @@ describe('translated timeline', () => {
 
   it('translates all texts of the header, panels and dialogs, and those for screen readers', async () => {
     const page = await openRunPage(fixture, sampleRun, { texts: letterTexts });
-    await page.locator('[data-page=time] .bars').waitFor({ state: 'attached' });
+    await page.locator('[data-page=time] .bars').first().waitFor({ state: 'attached' });
     await page.keyboard.press('n');
     await page.locator('[data-page=selection]').waitFor();
     await forEachDialog(page, async () => expect(await findUntranslated(page)).toEqual([]));

@@ -210,7 +210,7 @@ describe('navigation', () => {
 
   it('Ctrl+Z undoes each selection together with the movement to it', async () => {
     for (const key of 'wwww') await page.keyboard.press(key);
-    await page.locator('[data-page=time] .bars').waitFor({ state: 'attached' });
+    await page.locator('[data-page=time] .bars').first().waitFor({ state: 'attached' });
     await waitForPaint(page);
     const before = await windowText(page);
     const shows = (name: string) => page.locator(`[data-page=${name}]`).waitFor();

@@ -8,7 +8,7 @@ import { openRunPage, release, sampleRun } from './support/openRunPage.ts';
 
 /** Waits for the findings, and returns what has changed its place since the page was opened. */
 async function findMoved(page: Page): Promise<unknown[]> {
-  await page.locator('[data-page=time] .bars').waitFor({ state: 'attached' });
+  await page.locator('[data-page=time] .bars').first().waitFor({ state: 'attached' });
   await waitForPaint(page);
   return page.evaluate(() => {
     const observer = new PerformanceObserver(() => undefined);

@@ -3,7 +3,7 @@
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import type { Id } from '../items.ts';
 import type { Library } from '../library.ts';
-import { defineQueueScript } from '../queueScripts.ts';
+import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import type { Sent } from '../sent.ts';
 
 interface Job {

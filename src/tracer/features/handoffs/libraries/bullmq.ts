@@ -5,7 +5,7 @@ import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Id } from '../items.ts';
 import type { Library } from '../library.ts';
-import { defineQueueScript } from '../queueScripts.ts';
+import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import { redisDatabaseOf } from '../redisServers.ts';
 import { type Sent, settleWith } from '../sent.ts';
 

@@ -6,7 +6,7 @@
 //     AUTH ann secret          AUTH                    only the verb of a command that uses no data
 
 import { nullHash, unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
-import { hasQueueScripts, libraryOfScript } from '../../handoffs/queueScripts.ts';
+import { hasQueueScripts, libraryOfScript } from './queueScripts.ts';
 import { type Statement, unnamed } from '../decoder.ts';
 import { type ContentTools, createDraft, type Draft, markUnreadable, maxInputs } from './draft.ts';
 
