@@ -55,9 +55,9 @@ it('selects the evidence of a problem and the calls at a line, and opens their s
 });
 
 it('shows the picture of a problem that the editor selects', async () => {
-  const w = await openRun('invalid');
+  const w = await openRun('wrong');
   await w.execute('showFindings');
-  const [rejection] = w.vscode.languages.getDiagnostics(w.uri('invalid.ts'));
+  const [rejection] = w.vscode.languages.getDiagnostics(w.uri('wrong.ts'));
   const allLanes = page.getByRole('button', { name: 'All lanes' });
   await press('Overview');
   await allLanes.waitFor({ state: 'hidden' });

@@ -33,7 +33,7 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   let state: DebugState | null = null;
   let resumeTimer: ReturnType<typeof setTimeout> | undefined;
   const addBreakpoint = (): void => {
-    if (state !== null && frame.element.isConnected) offerBreakpoints(context, post).catch(context.onError);
+    if (state !== null) offerBreakpoints(context, post).catch(context.onError);
   };
   const heldLanes = holdLanes(parts);
   const bar = createDebugBar(context.links, addBreakpoint, heldLanes.clear);
@@ -49,7 +49,7 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   area.lanes.timeline.before(controls.element);
   context.store.subscribe((view) => placeNow(now, state, view, parts.trace.overview));
   context.store.subscribe(({ rowOptions, swimLanes }) => bar.offerClear(isStopSubject(rowOptions.subject) && swimLanes !== null));
-  listenToKeys(document, [{ id: 'breakpoint', keys: ['b'] }], addBreakpoint);
+  listenToKeys(frame.element, [{ id: 'breakpoint', keys: ['b'] }], addBreakpoint);
   return (next) => {
     if (isHeld(next)) clearTimeout(resumeTimer);
     else if (isHeld(state)) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);

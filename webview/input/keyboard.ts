@@ -25,13 +25,14 @@ function needsKey(target: Element, name: string): boolean {
   return !isPlainButton || name.endsWith('Enter');
 }
 
-/** Runs commands for key presses anywhere on the page, except in form fields and open dialogs. */
+/** Runs commands for key presses anywhere on the page, except in form fields and open dialogs, while `view` is on the page. */
 export function listenToKeys<Id>(
-  page: Document,
+  view: Element,
   commands: readonly (Pick<Command, 'keys'> & { readonly id: Id })[],
   run: (id: Id) => void,
 ): void {
-  page.addEventListener('keydown', (event) => {
+  document.addEventListener('keydown', (event) => {
+    if (!view.isConnected) return;
     // A dialog that has just closed keeps the focus until the next frame.
     const target = event.target instanceof Element && event.target.closest('dialog:not([open])') === null ? event.target : document.body;
     const name = keyName(event);

@@ -46,7 +46,7 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   trace.show(overview, minimap);
   if (opened.tile !== undefined) area.tiles.showMeanwhile(opened.tile, opened.list.generation);
   store.update(initialState(opened));
-  listenToKeys(document, panels.commands, panels.runCommand);
+  listenToKeys(frame.element, panels.commands, panels.runCommand);
   painter.paintAll();
   if (savedView === null) navigation.frameSteps();
   // Requests the first tile right away instead of waiting for the next frame.

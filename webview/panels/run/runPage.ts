@@ -33,15 +33,19 @@ export function findingsPage(
   { hint, sinceLastRun, wrongResult }: RunSections,
 ): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
+  const workload = workloadLine(story);
+  // In a low panel, a pool's sentence would push the first finding out of view. That of a server is its summary.
+  const isWorkloadFirst = story.findingCount === 0 || story.workload?.tables[0].kind === 'requests';
   return [
     pageHeading(
       element('span', {}, ...withDurations(verdictOf(story))),
       durationLine(story),
-      workloadLine(story),
+      isWorkloadFirst ? workload : null,
       outputLink(story, actions),
     ),
     sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
+    isWorkloadFirst || workload === null ? null : element('p', { class: 'dim' }, workload),
     story.hasValues ? wrongResult : null,
     earlierStartsSection(story, actions),
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
