@@ -32,14 +32,8 @@ async function runJob(origin: string, out: string, idempotencyHeader?: string): 
   const onStart = (current: () => Status): void => {
     hideProgress = showProgress(current, input.total);
   };
-  const fetching = fetchAll(input, {
-    out,
-    rate: 10,
-    idempotencyHeader,
-    signal: stop.signal,
-    onStart,
-  });
-  const status = await fetching.finally(() => hideProgress?.());
+  const options = { out, rate: 10, idempotencyHeader, signal: stop.signal, onStart };
+  const status = await fetchAll(input, options).finally(() => hideProgress?.());
   const selection = { each: 'orders', fields: ['id', 'total.cents'] };
   const rows = selectRows(() => Store.readBatches(out), selection);
   await exportFile(rows, 'results.csv');
