@@ -14,23 +14,21 @@ import { blockingFunction } from '../stalls/blockingFunction.ts';
 import { busiestFunctionIn } from '../time/computedFunctions.ts';
 import { type LongCallback, longCallbackIn } from '../time/longCallbacks.ts';
 
-/**
- * By task: itself if it has a source, or else the task of the user that has started it; −1 if there is none. The chain ends at a callback
- * of I/O, which may serve anybody.
- */
-const userTasksOf = oncePerTrace(({ tasks }) => {
+/** By task: see {@link namingTaskOf}. */
+export const namingTasksOf: (trace: Trace) => Int32Array = oncePerTrace(({ tasks }) => {
+  // First the task of the user that has started each, or −1. The chain ends at a callback of I/O, which may serve anybody.
   const found = new Int32Array(tasks.count);
   for (let task = 0; task < tasks.count; task++) {
     const isContinuation = tasks.kind[task] !== taskCode.io && tasks.parent[task] >= 0 && tasks.parent[task] < task;
     found[task] = tasks.source[task] !== 0 ? task : isContinuation ? found[tasks.parent[task]] : -1;
   }
+  for (let task = 0; task < tasks.count; task++) if (found[task] < 0 || !functionCodes.has(tasks.kind[found[task]])) found[task] = task;
   return found;
 });
 
 /** The task after which the code of a task is named, if a library has gone on with its work; otherwise the task itself. */
 export function namingTaskOf(trace: Trace, task: TaskIndex): TaskIndex {
-  const user = userTasksOf(trace)[task];
-  return user >= 0 && (user === task || functionCodes.has(trace.tasks.kind[user])) ? user : task;
+  return namingTasksOf(trace)[task] ?? task;
 }
 
 /** The time of one function, without that of the calls in it that have slices. */

@@ -6,6 +6,7 @@
 //     it had a message or a result for a busy thread      blocked, by the code that the thread ran
 //     it waited                                           the wait that decided when it could continue
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
@@ -42,13 +43,24 @@ export function* timeOfActivities(trace: Trace, spans: readonly SpanIndex[]): Pa
 const stretchesBySpan = oncePerTrace((trace) => {
   const { count, slice, fromNs, toNs } = stretchesOf(trace);
   const activities = activitiesOf(trace);
-  const owners = new Int32Array(count).map((_, row) => {
+  const owners = new Int32Array(count);
+  for (let row = 0; row < count; row++) {
     const task = trace.slices.task[slice[row]];
     const findOwner = activities[trace.tasks.thread[task]].length > 0 ? ownerAt : remoteOwnerAt;
-    return findOwner(trace, task, (fromNs[row] + toNs[row]) / 2)?.span ?? -1;
-  });
+    owners[row] = findOwner(trace, task, (fromNs[row] + toNs[row]) / 2)?.span ?? -1;
+  }
   return sortIntoBuckets(count, trace.spans.count, (row) => owners[row]);
 });
+
+/** By their starts. Those of one thread are in that order already. */
+function stretchesUntil(trace: Trace, span: SpanIndex, endNs: Nanoseconds): Uint32Array {
+  const { slice, fromNs } = stretchesOf(trace);
+  const own = stretchesBySpan(trace)(span);
+  const hasOneThread = own.length === 0 || threadOfSlice(trace, slice[own[0]]) === threadOfSlice(trace, slice[own.at(-1)!]);
+  const rows = hasOneThread ? own : own.toSorted((a, b) => fromNs[a] - fromNs[b] || a - b);
+  const count = countBefore(rows.length, (at) => fromNs[rows[at]] <= endNs);
+  return rows.subarray(0, count);
+}
 
 /** Goes through one activity from its start to its end. */
 class ActivityWalk {
@@ -65,15 +77,13 @@ class ActivityWalk {
   #nowNs: Nanoseconds;
 
   constructor(trace: Trace, span: SpanIndex, parts: TimeParts, delays: Delays) {
-    const { fromNs } = stretchesOf(trace);
     this.#trace = trace;
     this.#span = span;
     this.#parts = parts;
     this.#delays = delays;
     this.#life = { fromNs: trace.spans.startNs.at(span), toNs: trace.spans.endNs.at(span) };
     this.#nowNs = this.#life.fromNs;
-    const rows = stretchesBySpan(trace)(span).filter((row) => fromNs[row] <= this.#life.toNs);
-    this.#rows = rows.sort((a, b) => fromNs[a] - fromNs[b] || a - b);
+    this.#rows = stretchesUntil(trace, span, this.#life.toNs);
     this.#waits = findDecidingWaits(trace, span, this.#life, this.#endedWaits());
   }
 
@@ -82,7 +92,8 @@ class ActivityWalk {
     const { slice, fromNs, toNs } = stretchesOf(trace);
     const ownThread = trace.spans.thread[this.#span];
     let lastThread = ownThread;
-    for (const row of this.#rows) {
+    for (let at = 0; at < this.#rows.length; at++) {
+      const row = this.#rows[at];
       const thread = threadOfSlice(trace, slice[row]);
       if (thread !== lastThread && thread !== ownThread) this.#addQueue(row);
       this.#addWaitsUntil(fromNs[row]);
@@ -98,9 +109,17 @@ class ActivityWalk {
   #endedWaits(): readonly WaitIndex[] {
     const trace = this.#trace;
     const { slice } = stretchesOf(trace);
-    const slices = new Set(Array.from(this.#rows, (row) => slice[row]));
-    const own = [...slices].filter((each) => threadOfSlice(trace, each) === trace.spans.thread[this.#span]).sort((a, b) => a - b);
-    return own.map((each) => waitBefore(trace, each)).filter((wait) => wait >= 0);
+    const thread = trace.spans.thread[this.#span];
+    const slices = new Uint32Array(this.#rows.length);
+    for (let at = 0; at < slices.length; at++) slices[at] = slice[this.#rows[at]];
+    slices.sort();
+    const waits: WaitIndex[] = [];
+    for (let at = 0; at < slices.length; at++) {
+      const isNew = at === 0 || slices[at] !== slices[at - 1];
+      const wait = isNew && threadOfSlice(trace, slices[at]) === thread ? waitBefore(trace, slices[at]) : -1;
+      if (wait >= 0) waits.push(wait);
+    }
+    return waits;
   }
 
   /** Adds the time until a worker has taken up the message that leads to this stretch. */
@@ -129,7 +148,8 @@ class ActivityWalk {
     const thread = trace.spans.thread[this.#span];
     if (wait < 0) return this.#parts.add(unseen, { thread, row: { kind: 'span', index: this.#span }, fromNs, toNs });
     const delayNs = this.#delays.add(thread, Math.max(fromNs, readyFrom(trace, wait)), toNs);
-    this.#parts.add(this.#labelOf(wait), { thread, row: { kind: 'wait', index: wait }, fromNs, toNs }, toNs - fromNs - delayNs);
+    const ns = toNs - fromNs - delayNs;
+    if (ns > 0) this.#parts.add(this.#labelOf(wait), { thread, row: { kind: 'wait', index: wait }, fromNs, toNs }, ns);
   }
 
   /** The code of the activity can interrupt one wait many times. */

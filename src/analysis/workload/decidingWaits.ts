@@ -19,6 +19,7 @@ import { namesPause } from '../../model/words.ts';
 import { ownerOf, tasksOfActivity } from '../attribution/owners.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { reasonOfBackOff } from '../calls/retries.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { waiterOf } from '../path/waiters.ts';
 import { serviceWaitOf } from '../services/serviceWaits.ts';
 import type { PartKind, PartLabel } from './timeParts.ts';
@@ -33,7 +34,9 @@ export interface DecidingWait extends TimeRange {
  * @param ended - the waits after which the code of the activity ran, in the order of their ends
  */
 export function findDecidingWaits(trace: Trace, span: SpanIndex, life: TimeRange, ended: readonly WaitIndex[]): readonly DecidingWait[] {
-  const { user = [], other = [] } = Object.groupBy(ended, (wait) => (isWaitOfUser(trace, wait) ? 'user' : 'other'));
+  const user: WaitIndex[] = [];
+  const other: WaitIndex[] = [];
+  for (const wait of ended) (isWaitOfUser(trace, wait) ? user : other).push(wait);
   const lastEndNs = user.length === 0 ? life.fromNs : trace.waits.endNs.at(user.at(-1)!);
   const isCutOff = 2 * (life.toNs - lastEndNs) > life.toNs - life.fromNs;
   const open = isCutOff ? innermostOpenWait(trace, span, life) : -1;
@@ -76,12 +79,20 @@ function walkBack(
 
 /** The line of a function like `sleep` says nothing, so its caller stands for it. */
 function isWaitOfUser(trace: Trace, wait: WaitIndex): boolean {
-  const source = trace.waits.source[wait] || trace.tasks.source[trace.waits.task[wait]];
-  return isUserSource(trace, source) && trace.sources.facts[source].role !== 'pause' && !isPause(trace, trace.waits.task[wait]);
+  const { waits, tasks } = trace;
+  const task = waits.task[wait];
+  const source = waits.source[wait] || tasks.source[task];
+  return source !== 0 && isLineOfUser(trace)(source) && !(functionCodes.has(tasks.kind[task]) && isNameOfPause(trace)(tasks.name[task]));
 }
 
-function isPause({ tasks, strings }: Trace, task: TaskIndex): boolean {
-  return functionCodes.has(tasks.kind[task]) && namesPause(strings[tasks.name[task]]);
+const isLineOfUser = oncePerTrace((trace) =>
+  oncePerIndex((source) => isUserSource(trace, source) && trace.sources.facts[source].role !== 'pause'),
+);
+const isNameOfPause = oncePerTrace(({ strings }) => oncePerIndex((name) => namesPause(strings[name])));
+
+function oncePerIndex(test: (index: number) => boolean): (index: number) => boolean {
+  const known = new Map<number, boolean>();
+  return (index) => known.get(index) ?? known.set(index, test(index)).get(index)!;
 }
 
 function awaitsOwnCall(trace: Trace, span: SpanIndex, wait: WaitIndex): boolean {

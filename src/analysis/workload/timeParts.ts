@@ -9,7 +9,8 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { offCpuParts, timeByState } from '../account/threadStates.ts';
 import { threadOfSlice } from '../blocks/blocks.ts';
-import { codeOfSlice, namingTaskOf } from '../path/busyCode.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { codeOfSlice, namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
 
 /** `blocked`: the named code has kept a thread from other work. `unseen`: no record says what happened. */
 export type PartKind =
@@ -56,14 +57,25 @@ interface Sum {
 /** Synchronous functions and the use of the CPU are only known for longer times. */
 const minDetailedNs = 1e6;
 
+/** By slice: the source of the task after which its code is named. */
+const namingSourcesOf = oncePerTrace((trace) => {
+  const { slices, tasks } = trace;
+  const namingTasks = namingTasksOf(trace);
+  const sources = new Uint32Array(slices.count);
+  for (let slice = 0; slice < slices.count; slice++) sources[slice] = tasks.source[namingTasks[slices.task[slice]]];
+  return sources;
+});
+
 export class TimeParts {
   readonly #trace: Trace;
   readonly #sums = new Map<string, Sum>();
   /** By the source of a task, negative for `blocked`. Most stretches need no other key. */
   readonly #sumsBySource = new Map<number, Sum>();
+  readonly #namingSources: Uint32Array;
 
   constructor(trace: Trace) {
     this.#trace = trace;
+    this.#namingSources = namingSourcesOf(trace);
   }
 
   /** `ns`: the part of the occurrence that counts. */
@@ -78,9 +90,17 @@ export class TimeParts {
   addCode(kind: 'run' | 'blocked', slice: SliceIndex, fromNs: Nanoseconds, toNs: Nanoseconds, times = 1): void {
     const ns = toNs - fromNs;
     if (!(ns > 0)) return;
+    const source = this.#namingSources[slice];
+    const known = this.#sumsBySource.get(kind === 'run' ? source : -1 - source);
+    // Most stretches are short, and need no object.
+    if (known !== undefined && known.ns > 0 && ns < minDetailedNs && ns <= lengthOf(known.longest)) known.ns += ns * times;
+    else this.#addOccurrence(kind, { thread: threadOfSlice(this.#trace, slice), row: { kind: 'slice', index: slice }, fromNs, toNs }, times);
+  }
+
+  #addOccurrence(kind: 'run' | 'blocked', occurrence: Occurrence, times: number): void {
     const trace = this.#trace;
-    const thread = threadOfSlice(trace, slice);
-    const occurrence = { thread, row: { kind: 'slice', index: slice }, fromNs, toNs } as const;
+    const { thread, fromNs, toNs } = occurrence;
+    const ns = lengthOf(occurrence);
     const ofTask = this.#sumOfTask(kind, occurrence);
     const sum = ns < minDetailedNs ? ofTask : this.#sumOfInnerCode(ofTask, occurrence);
     sum.ns += ns * times;
