@@ -180,8 +180,9 @@ function waitOfCaller(trace: Trace, { caller, tasks, atNs }: GiveUp): WaitIndex 
   const wait = waitFrom(trace, caller, atNs);
   const isOutlasting = wait >= 0 && trace.waits.startNs.at(wait) <= atNs && endOfWait(trace, wait) - atNs > thresholds.promptNs.value;
   if (!isOutlasting) return -1;
-  const isForWork = call === undefined ? isLibraryWait(trace, wait, isPlainCall) : isWaitFor(trace, wait, call);
-  return isForWork ? wait : -1;
+  if (call !== undefined) return isWaitFor(trace, wait, call) ? wait : -1;
+  // A wait for several promises may last for any other one.
+  return isLibraryWait(trace, wait, isPlainCall) && aggregateOfWait(trace, wait) < 0 ? wait : -1;
 }
 
 /** A request with a safe method is an effect only if the work keeps sending it. */

@@ -32,4 +32,4 @@ async function giveUp(): Promise<void> {
   await sleep(10_000, null, { signal: abort.signal }).catch(() => undefined);
 }
 
-await Promise.all([serve(), compute(), tick(), giveUp(), Promise.race([sleep(1), sleep(2)])]);
+await Promise.all([serve(), compute(), tick(), giveUp(), Promise.race([sleep(1), sleep(2)]), sleep(200)]);
