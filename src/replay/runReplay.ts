@@ -46,11 +46,11 @@ export class RunReplay {
     return { ...trace, threads, header: { ...trace.header, durationNs } };
   }
 
-  /** Replays the rest. The rows of the first part keep their indexes. */
-  finish(): Trace {
+  /** Replays the rest. The rows of the first part keep their indexes. Compact tables need less memory, but are slower to read. */
+  finish(compacts = true): Trace {
     this.reserve();
     this.replayTo(1);
-    return this.#builder.finish('ended');
+    return compacts ? this.#builder.finish('ended') : this.#builder.close('ended');
   }
 }
 

@@ -50,7 +50,7 @@ export function openAtOnce(whole: RecordedRun): OpenTrace {
   if (!origin.isPartial) return new OpenTrace(trace, origin);
   replay.reserve();
   for (const share of turnsOf(run)) replay.replayTo(share);
-  return new OpenTrace(replay.finish(), { ...origin, isPartial: false, damage: whole.damage });
+  return new OpenTrace(replay.finish(false), { ...origin, isPartial: false, damage: whole.damage });
 }
 
 /** The share of the records that is replayed after each turn. */

@@ -53,17 +53,27 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
     const options = { note, ...(target !== undefined && { target }) };
     return [createResult(`projects/${name}: ${label}, ${variant} ÷ ${other}`, '×', ratios(own, others), options)];
   };
+  const differences = (variant: Variant, other: Variant): readonly number[] => {
+    const subtracted = values(other, 'cpuSeconds');
+    return subtracted.length === 0 ? [] : values(variant, 'cpuSeconds').map((seconds, round) => seconds - subtracted[round]);
+  };
   const [profiled, warm] = (['--profile', 'warm'] as const).map((each) =>
     ratios(values(each, 'cpuSeconds'), values('alone', 'cpuSeconds')),
   );
   const added = profiled.slice(0, warm.length).map((ratio, round) => ratio - warm[round]);
   const profileCost =
     added.length === 0 ? [] : [createResult(`projects/${name}: CPU that --profile adds to the ratio`, '×', added, { target: 0.15 })];
+  const compareAdded = (label: string, [variant, without]: readonly [Variant, Variant], others: readonly [Variant, Variant]) => {
+    const [own, other] = [differences(variant, without), differences(...others)];
+    return own.length === 0 || other.length === 0 ? [] : [createResult(`projects/${name}: ${label} ÷ reference`, '×', ratios(own, other))];
+  };
   const tools = variants.filter((variant) => variant !== 'alone');
   return [
     createResult(`projects/${name}: CPU alone`, 's', values('alone', 'cpuSeconds'), { note: runs[0].work }),
     ...tools.flatMap((variant) => compare('CPU', 'cpuSeconds', variant, 'alone')),
     ...caches.flatMap((cache) => compare('CPU', 'cpuSeconds', cache, `reference ${cache}`, 0.95)),
+    ...compareAdded('CPU that tracing adds', ['warm', 'alone'], ['reference warm', 'alone']),
+    ...compareAdded('CPU that an empty cache adds', ['empty', 'warm'], ['reference empty', 'reference warm']),
     ...compare('CPU', 'cpuSeconds', 'warm', 'OpenTelemetry', name in applicationRequests ? 1 : undefined),
     ...compare('CPU', 'cpuSeconds', '--deep', 'reference --deep'),
     ...compare('CPU', 'cpuSeconds', '--deep empty', 'reference --deep empty'),

@@ -1,5 +1,8 @@
 // Groups the rows of a table by a number, in two typed arrays.
 
+/** Most groups are empty, and a view of a typed array is slow to create. */
+const noRows = new Int32Array(0);
+
 export class RowGroups {
   readonly #starts: Int32Array;
   readonly #rows: Int32Array;
@@ -19,6 +22,8 @@ export class RowGroups {
 
   /** In ascending order. */
   of(group: number): Int32Array {
-    return this.#rows.subarray(this.#starts[group] ?? 0, this.#starts[group + 1] ?? 0);
+    const start = this.#starts[group] ?? 0;
+    const end = this.#starts[group + 1] ?? 0;
+    return start < end ? this.#rows.subarray(start, end) : noRows;
   }
 }

@@ -94,7 +94,8 @@ export class TimeParts {
     const known = this.#sumsBySource.get(kind === 'run' ? source : -1 - source);
     // Most stretches are short, and need no object.
     if (known !== undefined && known.ns > 0 && ns < minDetailedNs && ns <= lengthOf(known.longest)) known.ns += ns * times;
-    else this.#addOccurrence(kind, { thread: threadOfSlice(this.#trace, slice), row: { kind: 'slice', index: slice }, fromNs, toNs }, times);
+    else
+      this.#addOccurrence(kind, { thread: threadOfSlice(this.#trace, slice), row: { kind: 'slice', index: slice }, fromNs, toNs }, times);
   }
 
   #addOccurrence(kind: 'run' | 'blocked', occurrence: Occurrence, times: number): void {

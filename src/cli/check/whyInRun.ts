@@ -32,12 +32,12 @@ export function reportWhyInRun(
   return { trace, report: JSON.parse(JSON.stringify(report), (key, value) => (key === 'id' ? `${value}.${part + 1}` : value)) };
 }
 
-/** A text is searched from the start of the run, and a line from its end. */
+/** A text is searched from the start of the run, and a line from its end. The last part is the default, so a text needs no search there. */
 function choosePart(count: number, request: WhyRequest, load: (part: number) => Trace): number {
   if (count === 1 || request.target?.match(/^@\d+$/) || request.nth !== undefined) return count - 1;
   const parts = Array.from({ length: count }, (_, part) => part);
   let withRun: number | undefined;
-  for (const part of request.target === undefined ? parts : parts.toReversed()) {
+  for (const part of request.target === undefined ? parts.slice(0, -1) : parts.toReversed()) {
     const found = search(load(part), request);
     if (found === 'symptom') return part;
     if (found === 'run') withRun ??= part;

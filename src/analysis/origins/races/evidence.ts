@@ -78,7 +78,8 @@ export function guardsOf(log: ValueLog, row: ValueIndex, branch: Branch): readon
     for (let at = last; at >= 0 && count++ < maxScannedRows; at = log.rows.previous[at]) {
       const isNewTest = at < row && log.spotOf(at).use === 'tested' && !bySpot.has(log.rows.spot[at]);
       if (isNewTest && decides(at)) bySpot.set(log.rows.spot[at], at);
-      for (const callee of log.calleesAfter(at).subarray(-maxScannedRows)) scanCallee(callee);
+      const callees = log.calleesAfter(at);
+      for (let each = Math.max(0, callees.length - maxScannedRows); each < callees.length; each++) scanCallee(callees[each]);
     }
   };
   const scanCallee = (frame: FrameIndex): void => {
