@@ -64,7 +64,8 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
   const profileCost =
     added.length === 0 ? [] : [createResult(`projects/${name}: CPU that --profile adds to the ratio`, '×', added, { target: 0.15 })];
   const compareAdded = (label: string, [variant, without]: readonly [Variant, Variant], others: readonly [Variant, Variant]) => {
-    const [own, other] = [differences(variant, without), differences(...others)];
+    const own = differences(variant, without);
+    const other = differences(...others);
     return own.length === 0 || other.length === 0 ? [] : [createResult(`projects/${name}: ${label} ÷ reference`, '×', ratios(own, other))];
   };
   const tools = variants.filter((variant) => variant !== 'alone');

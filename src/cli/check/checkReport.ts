@@ -1,5 +1,4 @@
 // The result of `check`: how the run went, its findings and its critical path. Long because it declares all of `check --json`.
-// Long because it declares every field of that format.
 
 import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';
 import { withInputsOnPath } from '../../analysis/calls/callInputs.ts';

@@ -16,7 +16,8 @@ export function drawGiveUps(ctx: CanvasRenderingContext2D, scale: Scale, theme: 
     const left = Math.max(-thickness, Math.round(xOf(scale, gaveUp.fromNs)));
     const right = Math.min(scale.width, Math.round(xOf(scale, gaveUp.toNs)));
     if (right < left) continue;
-    const [top, height] = [barTopOf(scale, row), barHeightOf(scale, row)];
+    const top = barTopOf(scale, row);
+    const height = barHeightOf(scale, row);
     ctx.fillRect(left, top - overhang, thickness, height + 2 * overhang);
     ctx.fillRect(left, top + height, right - left, thickness);
   }
