@@ -46,6 +46,8 @@ export const asyncCalls: Feature = {
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       checkpoint: () => spelledStatesOf(tracer)?.repeat(),
+      workerCreated: spelledStatesOf(tracer)?.noteOtherThread,
+      childSpawned: spelledStatesOf(tracer)?.noteOtherThread,
       statesRead: () => foreignTimers.record(),
       // A closer look that is due starts before the other features see the request.
       requestReceived: levels?.startRequest,

@@ -145,7 +145,8 @@ function findSettled(urls: readonly string[], scope: ModuleScope): ReadonlySet<s
   const settled = new Set<string>();
   for (const url of urls) {
     const settle = (): void => void settled.add(url);
-    scope.import(url).then(settle, settle);
+    // In Node.js 26.15, `import()` of a dependency that still waits resolves at once. A module that imports it does wait.
+    scope.import(`data:text/javascript,import ${encodeURIComponent(JSON.stringify(url))}`).then(settle, settle);
   }
   return settled;
 }

@@ -39,6 +39,19 @@ it.each([
   },
 );
 
+it('a first thread that has started a worker sees each change without an assignment, also after thousands of callbacks', async () => {
+  const source = `new (require('node:worker_threads').Worker)('', { eval: true });
+    const me = { turn: 'mine' };
+    me.turn = 'yours';
+    let count = 0;
+    (function next() {
+      if (++count > 5000) Object.assign(me, { turn: count % 2 === 0 ? 'mine' : 'nobody' });
+      if (count < 5020) setImmediate(next);
+    })();`;
+  const { trace } = loadTrace((await recordSource('app.cjs', source)).trace);
+  expect(observationsOf(trace, 'spelledState').filter(({ text }) => text === 'nobody')).toHaveLength(10);
+});
+
 it('a field that gets a text from outside is no band, and the trace has nothing of that text', async () => {
   const { trace, bytes } = await recorded('peers.ts', 'assignedFromOutside', 'overwrittenByOtherFile', 'passedFromOutside', 'data');
   expect(graphOf(trace).states).toEqual([]);

@@ -65,15 +65,20 @@ interface Holder {
 const maxHolders = 16;
 /** Of a thread. */
 const maxAllHolders = 256;
+const readingsAmongNodes = new Budget(20_000, 1e5);
+/** The only thread of a run has bands only if its trace is merged with others. */
+const readingsAlone = new Budget(2000, 2e6);
 const assignedCode = factProbes.indexOf('spelledAssigned');
 const fileCode = factProbes.indexOf('spelledFile');
 // Captured at startup, because the program may replace it.
 const Bytes = Uint8Array;
 
 export const spelledStatesOf: (tracer: Tracer) => SpelledStates | undefined = shared((tracer) => {
-  const { recorder, contract } = tracer;
+  const { recorder, contract, launch } = tracer;
   const names = contract.stateFields || contract.instances ? undefined : namesOf(tracer);
-  return names && new SpelledStates(recorder, names.spelling, contract.scheduler !== undefined);
+  const isFirstThread = launch.contract.externalPipes === undefined && launch.parentThreadId === null;
+  const isAlone = isFirstThread && contract.start === undefined && contract.scheduler === undefined;
+  return names && new SpelledStates(recorder, names.spelling, contract.scheduler !== undefined, isAlone);
 });
 
 class SpelledStates {
@@ -83,18 +88,24 @@ class SpelledStates {
   readonly #isSimulated: boolean;
   readonly #fields: Record<string, Field> = createObject(null);
   readonly #holders: Holder[] = [];
-  /** Reading one holder again takes about 0.1 µs. */
-  readonly #readings = new Budget(20_000, 1e5);
+  /** Reading one holder again takes about a microsecond. */
+  #readings: Budget;
   #fileObjects: FileObject[] = [];
   /** By site: 1 if its probe has nothing more to tell. It may be in a hot loop, as in a parser. */
   #idleSites = new Bytes(0);
   #offers = 0;
 
-  constructor(recorder: Recorder, spelling: Spelling, isSimulated: boolean) {
+  constructor(recorder: Recorder, spelling: Spelling, isSimulated: boolean, isAlone: boolean) {
+    this.#readings = isAlone ? readingsAlone : readingsAmongNodes;
     this.#recorder = recorder;
     this.#spelling = spelling;
     this.#isSimulated = isSimulated;
   }
+
+  /** To be called when the thread starts a worker or a child process. */
+  readonly noteOtherThread = (): void => {
+    this.#readings = readingsAmongNodes;
+  };
 
   /** Extends the probe `l` by `spelledAssigned`, `spelledConstant` and `spelledFile`. */
   extendProbe(other: LockProbe): LockProbe {
