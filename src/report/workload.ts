@@ -4,13 +4,13 @@ import { omittedActivities } from '../analysis/activities/omittedRequests.ts';
 import { traceHas } from '../analysis/coverage.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { type Pool, poolsOf } from '../analysis/workload/pools.ts';
-import { type RequestTime, rangeOfSpans } from '../analysis/workload/requestTime.ts';
+import { answeredRequests, type RequestTime, rangeOfSpans } from '../analysis/workload/requestTime.ts';
 import { busyShare, loadOfThread, type ThreadLoad } from '../analysis/workload/threadLoad.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
 import { servedKinds } from '../model/codes.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
-import type { ThreadIndex } from '../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { hasImported } from '../model/trace/runs.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import { threadLife } from '../model/trace/threadLife.ts';
@@ -45,22 +45,45 @@ export function describeWorkload(trace: Trace, requests: RequestTime | null): Wo
 
 function describeServer(trace: Trace, requests: RequestTime): Workload {
   const range = rangeOfSpans(trace, requests.spans);
-  const loads = loadsOfServer(trace, requests, range);
+  const loads = loadsOfServer(trace, requests.spans, range);
   const [largest] = requests.parts;
   const { cost, source } = actionOfPart(trace, largest);
   const place = source === null ? cost : `${cost} (${shortLocation(source)})`;
-  const counted = countSummed(trace, requests);
+  const counted = countSummed(trace, requests.spans);
   const share = formatPercent(largest.ns / requests.ns);
   const summary = [
     t('{0} of the total time of {1} went into {2}.', share, counted, withOffCpu(place, largest)),
     t('Meanwhile, {0} was busy {1} of the time.', threadName(trace, loads[0].thread), formatPercent(busyShare(loads[0]))),
+    // The first sentence may have named that code already.
+    ...(isOfSameCode(largest, loads[0]) ? [] : describeMainCode(trace, loads[0])),
   ].join(' ');
   const threads = threadTable(trace, loads, t('{0}, from the first request to the last', formatDuration(lengthOf(range))));
   return { summary, tables: [requestTable(trace, requests, counted), threads] };
 }
 
+/** Only how busy a server was, which takes much less time to compute than the sums of its requests. Null if it has answered none. */
+export function describeServerLoad(trace: Trace): Workload | null {
+  const spans = hasImported(trace) || isSimulated(trace.header) ? [] : answeredRequests(trace);
+  if (spans.length === 0) return null;
+  const [load] = loadsOfServer(trace, spans, rangeOfSpans(trace, spans));
+  const share = formatPercent(busyShare(load));
+  const busy = t('During {0}, {1} was busy {2} of the time.', countSummed(trace, spans), threadName(trace, load.thread), share);
+  return { summary: [busy, ...describeMainCode(trace, load)].join(' '), tables: [] };
+}
+
+/** Empty unless the thread was mostly busy, and mostly in one function. */
+function describeMainCode(trace: Trace, load: ThreadLoad): readonly string[] {
+  if (load.mainCode === undefined || busyShare(load) <= 1 / 2) return [];
+  const { shortLabel, source } = actionOfPart(trace, load.mainCode);
+  return [t('It was mostly running {0}.', source === null ? shortLabel : `${shortLabel} (${shortLocation(source)})`)];
+}
+
+function isOfSameCode({ kind, name }: TimePart, { mainCode }: ThreadLoad): boolean {
+  return (kind === 'run' || kind === 'blocked') && name === mainCode?.name;
+}
+
 /** Under load, slow requests are more likely to be recorded than fast ones. */
-function countSummed(trace: Trace, { spans }: RequestTime): string {
+function countSummed(trace: Trace, spans: readonly SpanIndex[]): string {
   const hasOmitted = servedKinds.some((kind) => omittedActivities(trace, kind).count > 0);
   if (!hasOmitted && trace.header.excerpt === null && traceHas(trace, 'no gaps')) return countRequests(trace) ?? '';
   const byKind = Map.groupBy(spans, (span) => spanKinds[trace.spans.kind[span]]);
@@ -92,7 +115,7 @@ function rowOfPart(trace: Trace, part: TimePart, totalNs: number): ShareRow {
 }
 
 /** The busiest first. Each thread counts only while it has lived. */
-function loadsOfServer(trace: Trace, { spans }: RequestTime, range: TimeRange): readonly ThreadLoad[] {
+function loadsOfServer(trace: Trace, spans: readonly SpanIndex[], range: TimeRange): readonly ThreadLoad[] {
   const working = new Set([...spans.map((span) => trace.spans.thread[span]), ...poolsOf(trace).flatMap(({ workers }) => workers)]);
   const loads = trace.threads.map((_, thread) => loadWhileAlive(trace, thread, range));
   const shown = loads.filter((load) => working.has(load.thread) || load.busyNs >= lengthOf(range) * minShare);

@@ -28,13 +28,19 @@ export interface RequestTime extends SummedTime {
 /** More would push the other sections off the first screen. */
 const maxRoutes = 8;
 
-/** Requests without a response have no duration, and are left out. O(slices × log slices). */
-export function* timeOfRequests(trace: Trace): Pausable<RequestTime> {
-  const { kind, name, outcome } = trace.spans;
+/** Requests without a response have no duration, and are left out. */
+export function answeredRequests(trace: Trace): readonly SpanIndex[] {
+  const { kind, outcome } = trace.spans;
   const isAnswered = (span: SpanIndex): boolean =>
     servedCodes.has(kind[span]) && (outcome[span] === activityCode.succeeded || hasFailed(trace, span));
+  return activitiesOf(trace).flat().filter(isAnswered);
+}
+
+/** O(slices × log slices). */
+export function* timeOfRequests(trace: Trace): Pausable<RequestTime> {
+  const { name } = trace.spans;
   const totalOf = (spans: readonly SpanIndex[]): Nanoseconds => sumOf(spans, (span) => lengthOfSpan(trace, span));
-  const answered = activitiesOf(trace).flat().filter(isAnswered);
+  const answered = answeredRequests(trace);
   const byName = Map.groupBy(answered, (span) => name[span]);
   const groups = Array.from(byName.values(), (spans) => ({ spans, ns: totalOf(spans) })).sort((a, b) => b.ns - a.ns);
 

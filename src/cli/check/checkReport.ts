@@ -10,13 +10,10 @@ import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
 import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
-import { isServer } from '../../analysis/path/endsArbitrarily.ts';
 import { type PathPart, totalTime } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
-import { withoutPauses } from '../../analysis/pausable.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
-import { timeOfRequests } from '../../analysis/workload/requestTime.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
@@ -34,14 +31,13 @@ import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts
 import { describeOutcome } from '../../report/outcome.ts';
 import { tellSimulation } from '../../report/simulatedRun.ts';
 import { describeValues } from '../../report/valueTexts.ts';
-import { describeWorkload } from '../../report/workload.ts';
 import { withOffCpu } from '../../text/describeOffCpu.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
-import { explainDuration } from './explainDuration.ts';
+import { explainDuration, explainWorkload } from './explainDuration.ts';
 import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
 import { type FailingSeverity, type Verdict, verdictOf } from './verdict.ts';
 
@@ -195,7 +191,7 @@ interface CheckOptions {
 export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, isBrief = false }: CheckOptions = {}): CheckReport {
   const { excerpt } = trace.header;
   const { steps, path, parts } = explainDuration(trace, isBrief);
-  const workload = describeWorkload(trace, isServer(trace) ? withoutPauses(timeOfRequests(trace)) : null);
+  const workload = explainWorkload(trace, isBrief);
   const [first] = steps ?? [];
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)

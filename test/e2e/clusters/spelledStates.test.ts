@@ -42,10 +42,11 @@ it.each([
 it('a first thread that has started a worker sees each change without an assignment, also after thousands of callbacks', async () => {
   const source = `new (require('node:worker_threads').Worker)('', { eval: true });
     const me = { turn: 'mine' };
-    me.turn = 'yours';
+    const pass = () => { me.turn = 'yours'; };
+    pass();
     let count = 0;
     (function next() {
-      if (++count > 5000) Object.assign(me, { turn: count % 2 === 0 ? 'mine' : 'nobody' });
+      if (++count > 5000) Object.assign(me, count % 2 === 0 ? { turn: 'mine' } : { turn: 'nobody' });
       if (count < 5020) setImmediate(next);
     })();`;
   const { trace } = loadTrace((await recordSource('app.cjs', source)).trace);
