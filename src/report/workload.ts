@@ -1,6 +1,7 @@
 // Explains a server, a pool or a pipeline of streams by sums: what took the time of all requests, and how busy each thread or stage was.
 
 import { omittedActivities } from '../analysis/activities/omittedRequests.ts';
+import { testsOf } from '../analysis/activities/tests.ts';
 import { traceHas } from '../analysis/coverage.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { type Pool, poolsOf } from '../analysis/workload/pools.ts';
@@ -31,6 +32,8 @@ const maxThreads = 16;
 const minShare = 0.01;
 /** A pool that works for less of the run does not explain it. */
 const minPoolShare = 0.1;
+/** Fewer requests can be read one by one. */
+const minRequestsOfLoad = 100;
 
 /** Null for other runs. @param requests - null unless the run is that of a server */
 export function describeWorkload(trace: Trace, requests: RequestTime | null): Workload | null {
@@ -41,6 +44,13 @@ export function describeWorkload(trace: Trace, requests: RequestTime | null): Wo
   const found = [hasPool ? describePool(trace, pool) : null, describePipeline(trace)].filter((each) => each !== null);
   if (found.length === 0) return null;
   return { summary: found.map(({ summary }) => summary).join(' '), tables: found.flatMap(({ tables }) => tables) };
+}
+
+/** For a run that has its own clients, and so a critical path too. Null unless it has served many requests for most of its time. */
+export function describeLoadTest(trace: Trace, requests: RequestTime): Workload | null {
+  if (isSimulated(trace.header) || hasImported(trace) || testsOf(trace).length > 0 || requests.spans.length < minRequestsOfLoad)
+    return null;
+  return 2 * lengthOf(rangeOfSpans(trace, requests.spans)) > trace.header.durationNs ? describeServer(trace, requests) : null;
 }
 
 function describeServer(trace: Trace, requests: RequestTime): Workload {

@@ -104,10 +104,11 @@ function createDebugBar(links: LinkActions, addBreakpoint: () => void, clearLane
   const attributes = { title: t('Add a breakpoint for the selection (B)'), 'aria-keyshortcuts': 'B' };
   const add = button(attributes, addBreakpoint, icon('breakpoint'), t('Breakpoint…'));
   const clear = button({ title: t('Remove the lanes of calls that have ended'), hidden: true }, clearLanes, t('Clear Lanes'));
+  const note = element('span', { class: 'dim durations-note' }, t('Durations leave out pauses'));
   const show = (items: readonly Phrase[][]): void =>
     stack.replaceChildren(...items.map((phrases) => element('li', {}, ...phraseNodes(phrases, links))));
   return {
-    element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, clear, add),
+    element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, note, clear, add),
     offerClear: (isOffered) => void clear.toggleAttribute('hidden', !isOffered),
     showText: (text) => show([[{ text }]]),
     showStack({ task, title, location, callers }, notice) {

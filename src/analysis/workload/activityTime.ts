@@ -6,18 +6,20 @@
 //     it had a message or a result for a busy thread      blocked, by the code that the thread ran
 //     it waited                                           the wait that decided when it could continue
 
+import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { readyFrom } from '../account/readiness.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { ownerAt } from '../attribution/owners.ts';
+import { type Owner, ownerAt } from '../attribution/owners.ts';
 import { remoteOwnerAt, sendBehind } from '../attribution/remoteOwners.ts';
 import { threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { namingTaskOf } from '../path/busyCode.ts';
 import type { Pausable } from '../pausable.ts';
 import { type DecidingWait, findDecidingWaits, labelOfDecidingWait } from './decidingWaits.ts';
 import { Delays } from './delays.ts';
@@ -47,10 +49,16 @@ const stretchesBySpan = oncePerTrace((trace) => {
   for (let row = 0; row < count; row++) {
     const task = trace.slices.task[slice[row]];
     const findOwner = activities[trace.tasks.thread[task]].length > 0 ? ownerAt : remoteOwnerAt;
-    owners[row] = findOwner(trace, task, (fromNs[row] + toNs[row]) / 2)?.span ?? -1;
+    const owner = findOwner(trace, task, (fromNs[row] + toNs[row]) / 2);
+    owners[row] = owner === null || isWorkOfRunner(trace, task, owner) ? -1 : owner.span;
   }
   return sortIntoBuckets(count, trace.spans.count, (row) => owners[row]);
 });
+
+/** A test is presumed to own all that runs meanwhile, which includes the reporters of its runner. */
+function isWorkOfRunner(trace: Trace, task: TaskIndex, { span, basis }: Owner): boolean {
+  return basis === 'presumed' && trace.spans.kind[span] === spanCode.test && trace.tasks.source[namingTaskOf(trace, task)] === 0;
+}
 
 /** By their starts. Those of one thread are in that order already. */
 function stretchesUntil(trace: Trace, span: SpanIndex, endNs: Nanoseconds): Uint32Array {

@@ -10,6 +10,7 @@ import { commandLine } from '../launch/startProgram.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { findMapFolder } from './plugAndPlay.ts';
 import { restoreFolderOf, stemOf } from './savedFailure.ts';
+import { findTop } from './scratchCopy.ts';
 import type { CommandRequest } from './slots.ts';
 
 /** Hashes of all that decides the orders of a program. "All" would be false if one of them changed in the middle of a search. */
@@ -59,7 +60,7 @@ export function statePathOf(schedulePath: string): string {
 export function identifySearch(request: CommandRequest, seed: number, startedAtMs: number): SearchIdentity {
   const { command, cwd, environment, scheduler } = request;
   const variables = Object.entries(environment).filter(([name]) => !shellVariables.has(name));
-  const files = listVersions(findMapFolder(cwd) ?? cwd);
+  const files = listVersions(findTop(findMapFolder(cwd) ?? cwd));
   const hasChangedSince = files.some(({ changedAtMs = 0 }) => changedAtMs > startedAtMs);
   return {
     command: hashOf([command, cwd, seed]),

@@ -156,7 +156,7 @@ function makeFolder(path: string): void {
 }
 
 /** The outermost folder that belongs to the project. */
-function findTop(source: string): string {
+export function findTop(source: string): string {
   let top = source;
   for (let folder = dirname(source); folder !== dirname(folder); folder = dirname(folder)) {
     if (['package.json', 'node_modules', '.git'].some((name) => existsSync(join(folder, name)))) top = folder;

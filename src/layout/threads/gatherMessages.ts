@@ -92,11 +92,11 @@ function labelOf(index: TraceIndex, message: MessageIndex): string {
   const name = nameOf(trace.strings[trace.messages.name[message]]);
   const [duration, thread] = [formatDuration(receivedNs - sentNs), threadName(trace, receiver)];
   if (index.threads[receiver].user.loadedNs(trace) > (sentNs + receivedNs) / 2)
-    return t('{0} took {1}: {2} was starting', name, duration, thread);
+    return t('{0} took {1} to arrive: {2} was starting', name, duration, thread);
   const track = index.trackOfThread(receiver);
   const wasBusy = weightUntil(track, receivedNs) - weightUntil(track, sentNs) >= minBusyShare * (receivedNs - sentNs);
   return wasBusy
-    ? t('{0} took {1}: {2} was busy with {3}', name, duration, thread, nameOfWork(index, receiver, sentNs, receivedNs))
+    ? t('{0} took {1} to arrive: {2} was busy with {3}', name, duration, thread, nameOfWork(index, receiver, sentNs, receivedNs))
     : t('{0} took {1} to arrive', name, duration);
 }
 

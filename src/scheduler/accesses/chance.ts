@@ -22,6 +22,8 @@ export class Chance {
   readonly #onDependence: () => void;
   readonly #ofMath: ReadonlySet<unknown> = new Set(Reflect.ownKeys(Math).map((key) => Reflect.get(Math, key)));
   readonly #random: unknown = Math.random;
+  /** It can read any variable. */
+  readonly #eval: unknown = Reflect.get(globalThis, 'eval');
   /** By function that starts a timer: the position of the duration among its arguments. */
   readonly #durations: ReadonlyMap<unknown, number>;
   /** Whether a spot has announced the next call of `Math.random`. */
@@ -42,6 +44,7 @@ export class Chance {
 
   /** To be called when the callee is known. */
   noteCall({ callee, facts, caller }: Call): void {
+    if (callee === this.#eval) this.noteGap();
     if (callee !== this.#random || facts.result === undefined) return;
     this.#isExpected = true;
     caller.randomSpots.add(facts.result);

@@ -133,6 +133,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     // What runs before the first choice is the same in all orders.
     if (frame === undefined || (gapLine !== undefined && step > 0)) this.#noteGap(file, gapLine ?? spots[index]!.line);
     this.#last = { file, line: spots[index]!.line };
+    // But a random number is not.
+    if (gapLine !== undefined) this.#chance.noteGap();
     if (frame === undefined || frame.step === step) return frame;
 
     frame.step = step;

@@ -26,7 +26,7 @@ import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/h
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { countAbsent } from '../../report/recurrence.ts';
-import { describeWorkload } from '../../report/workload.ts';
+import { describeLoadTest, describeWorkload } from '../../report/workload.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { reword, t, translateText } from '../../text/translate.ts';
 import { tallyOf } from '../activities/tallyOf.ts';
@@ -95,7 +95,7 @@ export function* createStory(
   const requestTime = yield* timeOfRequests(trace);
   const routes = routesOf(trace, requestTime);
   const hasServed = requestTime.spans.length > 0 && isServer(trace);
-  const workload = describeWorkload(trace, hasServed ? requestTime : null);
+  const workload = describeWorkload(trace, hasServed ? requestTime : null) ?? describeLoadTest(trace, requestTime);
   yield;
   const isLatest = (thread: ThreadIndex): boolean => !earlierStartsOf(trace).has(thread);
   const exercised = hasServed || ofEarlierStarts.length > 0 ? findExercisedFunctions(trace, isLatest) : [];

@@ -158,6 +158,8 @@ it.each([
     'class A { a = 1; constructor(n) { n < 1; } } new A(Math.random());',
     'uses random',
   ],
+  ['`arguments` has a random number @variant', 'function f() { return arguments[0] < 1; } f(Math.random());', 'uses random'],
+  ['`eval` reads a random number @variant', "function f(n) { return eval('n < 1'); } f(Math.random());", 'uses random'],
   ['a generator gets a random number @variant', 'function* f(n) { n < 1; } const g = f(Math.random()); g.next();', 'uses random'],
   ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses random numbers'],
   ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
@@ -323,6 +325,18 @@ it('continues from its saved state, but not after a change of the program', asyn
   expect([report.isComplete, isComplete, runs, outcomes.length]).toEqual([false, true, 6, 6]);
   appendFileSync(join(cwd, 'app.cjs'), '\n');
   expect(await goOn()).toMatchObject({ code: 2, stderr: expect.stringContaining('a file of the project has changed') });
+});
+
+it('does not continue after a change of a file above the current folder', async () => {
+  const source = "require('../lib.cjs'); for (const name of 'abc') setTimeout(() => console.log(name));";
+  const project = makeFolder({ 'package.json': '{}', 'lib.cjs': '', 'app/app.cjs': source });
+  const explore = (...options) => launchHere(join(project, 'app'), ['explore', '--all', '--json', ...options, 'app.cjs']);
+  const { state } = JSON.parse((await explore('--runs=2')).stdout);
+  appendFileSync(join(project, 'lib.cjs'), '\n');
+  expect(await explore('--continue', state)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('a file of the project has changed'),
+  });
 });
 
 it('prints its result if no file can be saved', async () => {

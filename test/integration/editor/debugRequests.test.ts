@@ -82,6 +82,7 @@ it('keeps the lanes of ended requests and its axis until the user clears them, a
   const third = post();
   await waitForStop(3, 10);
   await poll(lanes).toEqual(['POST /visit #1', 'POST /visit #2', 'POST /visit #3']);
+  await timeline.getByText('Durations leave out pauses').waitFor();
   await workbench.takeScreenshot('debug-requests-3');
   expect(await timeline.locator('.axes.switched').count()).toBe(0);
   await click('Continue');

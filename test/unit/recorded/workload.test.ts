@@ -1,10 +1,14 @@
 // The shares of a server, a pool and a pipeline agree with what the programs have measured themselves, to five points.
 
 import { describe, expect, it } from 'vitest';
+import { testsOf } from '../../../src/analysis/activities/tests.ts';
+import { withoutPauses } from '../../../src/analysis/pausable.ts';
+import { timeOfActivities } from '../../../src/analysis/workload/activityTime.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { markKinds } from '../../../src/model/vocabulary.ts';
+import { describeServerLoad } from '../../../src/report/workload.ts';
 import { noStalls } from '../../support/anySpeed.ts';
 import { generateServer, loadServer } from '../../support/knownServer.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
@@ -66,6 +70,41 @@ describe.each([7, 1234])('the generated server %d', (seed) => {
 
 const hold =
   'const hold = (ms) => { const from = performance.now(); while (performance.now() < from + ms); return performance.now() - from; };';
+
+describe('a busy server with a client in the same run', () => {
+  const source = `import { createServer, get } from 'node:http';
+import { once } from 'node:events';
+${hold}
+const server = createServer(async function render(_, response) { hold(12); await null; response.end(); }).listen(0, '127.0.0.1');
+await once(server, 'listening');
+for (let sent = 0; sent < 100; sent++) await once((await once(get({ host: '127.0.0.1', port: server.address().port }), 'response'))[0].resume(), 'end');
+server.close();`;
+
+  it('has the sums of its requests beside its critical path', async () => {
+    const { workload, path } = await sourceOfTrace(await traceOf('load.mjs', source)).runStory();
+    expect(path).not.toEqual([]);
+    expect(workload.summary).toMatch(/^\d+% of the total time of 100 requests went into running render/);
+  });
+
+  it('says without those sums with what it was busy', async () => {
+    const { summary } = describeServerLoad(await traceOf('load.mjs', source));
+    expect(summary).toMatch(/^During 100 requests, load\.mjs was busy \d+% of the time\. It was mostly running render \(load\.mjs:4\)\.$/);
+  });
+});
+
+it('the time of a test that waits is not that of a library which runs meanwhile', async () => {
+  const trace = await traceOf(
+    'waits.mjs',
+    `import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { runInThisContext } from 'node:vm';
+const code = '() => { ${hold} const { port1, port2 } = new MessageChannel(); port2.once("message", () => { hold(150); port2.close(); }); return port1; }';
+const reporter = runInThisContext(code, '/node_modules/reporter/index.js')();
+test('waits', async () => { const done = sleep(250); setTimeout(() => reporter.postMessage(0), 10); await done; });`,
+  );
+  const [largest] = withoutPauses(timeOfActivities(trace, testsOf(trace)));
+  expect(largest.kind).toBe('timer');
+});
 
 describe('a pool', () => {
   const source = `import { once } from 'node:events';

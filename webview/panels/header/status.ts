@@ -106,7 +106,9 @@ function summaryOf(overview: Verdict, isChecked: boolean): Child[] {
     ...(overview.level === 'watch' ? [t('recording level: watch')] : []),
     ...(overview.level === 'mixed' ? [t('only partly in full detail')] : []),
   ];
-  const duration = formatDuration(runDuration(overview));
+  const pausedNs = stoodStillNs(overview.standstills ?? [], 0, Infinity);
+  const ran = formatDuration(runDuration(overview));
+  const duration = pausedNs > 0 ? t('{0}, without {1} of pauses', ran, formatDuration(pausedNs)) : ran;
   // The counts of a part would be mistaken for those of the run.
   const counts = overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview);
   const main = limits.length === 0 ? [duration] : [minor(`${duration} · `), element('span', { class: 'limits' }, limits.join(' · '))];

@@ -3,6 +3,7 @@
 import { type Fold, foldWindow, unfoldWindow } from '../../../src/layout/folds.ts';
 import { spanOf, type TimeWindow, wholeRun } from '../../../src/layout/timeWindow.ts';
 import { runDuration } from '../../../src/model/trace/excerpt.ts';
+import type { RunStory } from '../../../src/protocol/runStory.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
@@ -73,8 +74,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
       story = data.story;
       folds = foldStartUp(data.map.startUpNs ?? 0, durationNs);
       card.hidden = true;
-      pathLength.textContent =
-        story?.timeSpent.knownFromNs === null && story.path.length > 0 ? formatDuration(story.timeSpent.totalNs) : '';
+      pathLength.textContent = story === null ? '' : noteOnPath(story);
       resizeCanvas(context, size.width, size.height);
       drawMinimap(context, data, scale(), theme);
     },
@@ -95,6 +95,11 @@ function listenToInput(panel: HTMLElement, box: HTMLElement, control: WindowCont
   });
   listenToArrowKeys(box, control);
   listenToStepKeys(box, control);
+}
+
+function noteOnPath({ path, timeSpent, workload }: RunStory): string {
+  if (path.length === 0) return workload?.tables[0].kind === 'requests' ? t('none for a server') : '';
+  return timeSpent.knownFromNs === null ? formatDuration(timeSpent.totalNs) : '';
 }
 
 function createCaption(pathLength: HTMLElement): HTMLElement {

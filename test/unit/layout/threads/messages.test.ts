@@ -60,8 +60,8 @@ it.each([2, 60])(
 );
 
 it.each([
-  ['B:                                     recv(m)', /: B was starting$/],
-  ['B:  enter(f)                           recv(m) exit(f)', /: B was busy with f$/],
+  ['B:                                     recv(m)', / to arrive: B was starting$/],
+  ['B:  enter(f)                           recv(m) exit(f)', / to arrive: B was busy with f$/],
   ['B:  init(t,Timeout) before(t) after(t)                                                     recv(m)', / to arrive$/],
 ])('the label of a slow message says what its receiver did: %#', (receiver, reason) => {
   const index = new TraceIndex(traceFromText(`A: spawn(B) send(m)\n${receiver}`));
