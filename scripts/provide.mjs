@@ -24,7 +24,7 @@ function generatePrismaClient() {
 
 const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureOtherNodes()).map(([major, path]) => [`NODE_${major}`, path])),
-  snapshot: () => provideSnapshot(ensureNode(24)),
+  snapshot: () => provideSnapshot(ensureNode(26)),
   loaders: () => tools('loaders'),
   frameworks: () => tools('frameworks'),
   libraries: () => tools('libraries'),

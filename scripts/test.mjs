@@ -128,7 +128,7 @@ async function runAll() {
   const rows = selectSuites(positionals).map((row) => row.filter(({ name }) => !isPathLeftOut(`${name}/`)));
   if (leftOutPaths.length > 0) console.log(`Left out on this platform (test/skips.md): ${leftOutPaths.join(', ')}`);
   // The expected outputs are those of Node.js 24, and code-server needs that version too.
-  const node = ensureNode(24);
+  const node = ensureNode(26);
   process.env.PATH = [folderWithOnly(node), process.env.PATH].join(delimiter);
   const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };
   // With these, glibc keeps freed memory. That saves a tenth of the page faults of each short process.

@@ -2,8 +2,8 @@ name: Soak
 
 on:
   schedule:
-    - cron: '17 2 * * 1-6'
-    - cron: '17 2 * * 0'
+    - cron: "17 2 * * 1-6"
+    - cron: "17 2 * * 0"
   workflow_dispatch:
 
 permissions:

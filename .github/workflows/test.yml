@@ -3,7 +3,7 @@ name: Test
 on:
   push:
     branches: [main]
-    tags: ['v*']
+    tags: ["v*"]
   pull_request:
 
 permissions:
@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        script: [check, types, unused, 'test:templates']
+        script: [check, types, unused, "test:templates"]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:

@@ -157,7 +157,7 @@ export class Shrinker {
     this.samples.push(this.changed, ...(others.length === 0 ? [this.unchanged] : []));
     const threadOf = (run?: Run): ThreadSchedule | undefined => run?.schedule.threads.find(({ name }) => name === last.thread);
     let low = threadOf(this.samples[1]);
-    for (let [lowMs, highMs] = [0, last.ms]; highMs - lowMs > resolutionMs; ) {
+    for (let [lowMs, highMs] = [0, last.ms]; highMs - lowMs > resolutionMs;) {
       if (this.#isTimeUp()) return void this.samples.splice(0);
       const high = this.samples.length > maxPredictions ? undefined : threadOf(this.changed);
       const ms = (low && high && predictDuration(low, lowMs, high, highMs)) ?? middleOf(lowMs, highMs);

@@ -202,7 +202,7 @@ export function joinBytes(chunks: readonly Callback[], length: number): Uint8Arr
 function takeBytes(held: Callback[], length: number): Callback {
   if (held[0]!.bytes!.length === length) return held.shift()!;
   const taken = { ...held[0]!, bytes: joinBytes(held, length) };
-  for (let missing = length; missing > 0; ) {
+  for (let missing = length; missing > 0;) {
     const chunk = held.shift()!;
     if (chunk.bytes!.length > missing) held.unshift({ ...chunk, bytes: chunk.bytes!.slice(missing) });
     missing -= chunk.bytes!.length;

@@ -61,7 +61,7 @@ export class UploadQueue {
   async #send(upload: Upload): Promise<void> {
     const { signal: stopped } = this.#stopped;
     const delaysMs = [...this.#limits.delaysMs];
-    for (let next = 0; next < upload.length; ) {
+    for (let next = 0; next < upload.length;) {
       if (stopped.aborted) throw this.#lastError;
       const signal = AbortSignal.any([stopped, AbortSignal.timeout(this.#limits.attemptMs)]);
       try {

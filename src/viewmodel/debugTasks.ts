@@ -64,7 +64,7 @@ function taskOf(trace: Trace, { kind, index }: Selection): TaskIndex {
 export function asyncStackOf(trace: Trace, selection: Selection): readonly AsyncFrame[] {
   const { tasks, waits, strings } = trace;
   const frames = new Map<TaskIndex, AsyncFrame>();
-  for (let task = taskOf(trace, selection); task >= 0 && frames.size < maxFrames; ) {
+  for (let task = taskOf(trace, selection); task >= 0 && frames.size < maxFrames;) {
     const wait = lastWaitFor(trace, task);
     task = wait < 0 ? tasks.parent[task] : waits.task[wait];
     // Tasks in a deadlock await each other.

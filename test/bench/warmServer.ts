@@ -45,7 +45,7 @@ export async function startServer(
     port,
     async load(count, whileBusy) {
       const sockets = Array.from({ length: connections }, () => keepSending(port, pauseMs, () => responses++));
-      for (const goal = responses + count; responses < goal; ) await Promise.race([sleep(20), failure]);
+      for (const goal = responses + count; responses < goal;) await Promise.race([sleep(20), failure]);
       const result = await whileBusy();
       for (const socket of sockets) socket.destroy();
       return result;

@@ -17,7 +17,7 @@ export const nodes: readonly TestedNode[] =
         { version: '22', path: pathIn('NODE_22') },
         { version: '26', path: pathIn('NODE_26') },
       ]
-    : [{ version: '24', path: process.execPath }];
+    : [{ version: '26', path: process.execPath }];
 
 function pathIn(variable: 'NODE_22' | 'NODE_26'): string {
   const path = process.env[variable];

@@ -36,7 +36,7 @@ function walkFuture({ trace, edges }: ClockIndex, event: EventIndex): Float64Arr
   const outgoing = entryOf(outgoingEdges, edges, () => Map.groupBy(latestFirst(), (edge) => edges.fromThread[edge]));
   const first = new Float64Array(trace.threads.length).fill(Infinity);
   const followed = new Uint32Array(trace.threads.length);
-  for (const pending = [event]; pending.length > 0; ) {
+  for (const pending = [event]; pending.length > 0;) {
     const reached = pending.pop()!;
     const thread = threadOfEvent(trace, reached);
     const own = outgoing.get(thread) ?? [];

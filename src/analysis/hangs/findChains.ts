@@ -76,7 +76,7 @@ function follow(trace: Trace, leaf: PendingPromiseIndex, seen: Set<PendingPromis
   const { owner, source } = trace.pendingPromises;
   const graph = waitGraphOf(trace);
   const sources: SourceIndex[] = [];
-  for (let row = leaf; !seen.has(row) && owner[row] < 0; ) {
+  for (let row = leaf; !seen.has(row) && owner[row] < 0;) {
     seen.add(row);
     const [need] = needsOf(trace, row);
     if (need === undefined && graph.size > 0 && graph.needs.of(graph.ofPromise(row)).some((node) => isGenerator(graph, node))) return null;

@@ -137,7 +137,7 @@ function blockedFrom(trace: Trace, thread: ThreadIndex): Nanoseconds {
 function boundsOfTask(trace: Trace, task: TaskIndex): Bounds {
   const { tasks, waits } = trace;
   const open: WaitIndex[] = [];
-  for (let wait = openWaitOf(trace, task); wait >= 0 && open.length < maxOpenWaits && !open.includes(wait); ) {
+  for (let wait = openWaitOf(trace, task); wait >= 0 && open.length < maxOpenWaits && !open.includes(wait);) {
     open.push(wait);
     wait = waits.awaited[wait] < 0 ? -1 : openWaitOf(trace, waits.awaited[wait]);
   }

@@ -19,7 +19,7 @@ const maxRowsBack = 10_000;
 /** The innermost first. Each has a smaller row than the one before. */
 export function* callersOf(log: ValueLog, position: ValueIndex): Generator<Caller> {
   const { rows, frames } = log;
-  for (let row = position; ; ) {
+  for (let row = position; ;) {
     const [first, calledAt] = [frames.first[rows.frame[row]], frames.calledAt[rows.frame[row]]];
     const link = calledAt < 0 ? 'callback' : rows.slice[first] === rows.slice[row] ? 'call' : 'await';
     row = calledAt < 0 ? rowOfCreation(log, rows.task[first]) : calledAt;

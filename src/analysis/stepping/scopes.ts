@@ -25,7 +25,7 @@ export interface Scope {
 export function* scopesAt(moment: Moment, row: ValueIndex, only?: string): Generator<Scope> {
   const { log } = moment;
   const undeclared = undeclaredValues(moment, row, only);
-  for (let [within, at] = [row, log.spotOf(row)]; within >= 0; ) {
+  for (let [within, at] = [row, log.spotOf(row)]; within >= 0;) {
     const frame = log.rows.frame[within];
     const start = log.functionOf(frame);
     const variables = variablesOf(moment, within, at, only);

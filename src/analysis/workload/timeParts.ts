@@ -14,17 +14,7 @@ import { codeOfSlice, namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
 
 /** `blocked`: the named code has kept a thread from other work. `unseen`: no record says what happened. */
 export type PartKind =
-  | 'run'
-  | 'blocked'
-  | 'timer'
-  | 'io'
-  | 'child'
-  | 'sleep'
-  | 'wait'
-  | 'backOff'
-  | 'command'
-  | 'presumedCommand'
-  | 'unseen';
+  'run' | 'blocked' | 'timer' | 'io' | 'child' | 'sleep' | 'wait' | 'backOff' | 'command' | 'presumedCommand' | 'unseen';
 
 export interface PartLabel {
   readonly kind: PartKind;

@@ -46,7 +46,7 @@ async function writeStandardOutput(parts: AsyncIterable<Uint8Array> | Iterable<U
 }
 
 async function writeAll(bytes: Uint8Array): Promise<void> {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     try {
       at += writeSync(1, bytes, at);
     } catch (error) {

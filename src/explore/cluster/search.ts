@@ -167,7 +167,7 @@ export class FaultSearch {
     };
     const removeAll = async (): Promise<void> => {
       // Removing one fault changes all that follows, so another one may become unneeded.
-      for (let before = Number.POSITIVE_INFINITY; faults().length < before; ) {
+      for (let before = Number.POSITIVE_INFINITY; faults().length < before;) {
         before = faults().length;
         await removeUnneeded(faults, attempt);
       }

@@ -93,7 +93,7 @@ export class Simulation {
     const limitMs = (): number =>
       isEnding ? injector.endMs + patience * durationMs : Math.max(durationMs, injector.endMs + durationMs / 2);
     // A fault moves the limit.
-    for (let goesOn = true; goesOn && !this.isOver && stage.nowMs < limitMs(); ) goesOn = await this.runUntil(limitMs(), () => this.isOver);
+    for (let goesOn = true; goesOn && !this.isOver && stage.nowMs < limitMs();) goesOn = await this.runUntil(limitMs(), () => this.isOver);
     if (isEnding && !this.isOver) judge.fail('hang', '', stage.nodes.find(({ launch }) => launch?.kind === 'main') ?? null);
     if (this.#hasFailed || !judge.hasFinalInvariants) return;
     // What a main program has started ends with it.

@@ -44,7 +44,7 @@ function markEnclosedLines(lines: readonly string[], isInside: Uint8Array): void
   let end: '*/' | '`' | null = null;
   lines.forEach((line, at) => {
     isInside[at] = end === null ? 0 : 1;
-    for (let from = 0; from < line.length; ) {
+    for (let from = 0; from < line.length;) {
       if (end !== null) {
         const found = indexOfUnescaped(line, end, from);
         if (found < 0) return;

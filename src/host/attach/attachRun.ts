@@ -65,7 +65,7 @@ async function loadTracer(target: NodeProcess, contract: LaunchContract, waiting
   const resultFile = join(contract.folder, 'attach-result');
   await runInProcess(target, loadingCode(contract, resultFile), waiting);
   writeFileSync(resultFile, '', { flag: 'wx' });
-  for (const endMs = performance.now() + timeoutMs; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + timeoutMs; performance.now() < endMs;) {
     await new Promise((resume) => setTimeout(resume, pollMs));
     const result = readFileSync(resultFile, 'utf8');
     if (result === success) return;

@@ -21,7 +21,7 @@ export class OutputFile {
 
   /** What is new, in parts. */
   *read(): Generator<{ readonly pipe: string | null; readonly text: string }, void> {
-    for (let length = buffer.length; length === buffer.length; ) {
+    for (let length = buffer.length; length === buffer.length;) {
       length = readSync(this.descriptor, buffer, 0, buffer.length, this.#offset);
       this.#offset += length;
       if (length > 0) yield { pipe: this.pipe, text: this.#decoder.write(buffer.subarray(0, length)) };

@@ -30,7 +30,7 @@ export function redirectPaths(text: string, project: string, copy: string): stri
 /** Follows the path at the start of `text`, name by name, up to the first folder that belongs to the project. */
 function findEntrance(text: string, project: string, isUrl: boolean): { readonly length: number; readonly inProject: string } | null {
   const pathUpTo = (end: number): string => (isUrl ? (valueOrNull(() => decodeURI(text.slice(0, end))) ?? '') : text.slice(0, end));
-  for (let length = text.search(/[\\/]/); text[length] === '/' || text[length] === sep; ) {
+  for (let length = text.search(/[\\/]/); text[length] === '/' || text[length] === sep;) {
     const [name = ''] = text.slice(length + 1, length + 256).split(/[\\/]/, 1);
     const ends = Array.from(name.matchAll(nameEnd), ({ index }) => length + 1 + index);
     const end = ends.findLast((each) => existsSync(pathUpTo(each)));

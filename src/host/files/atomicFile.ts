@@ -79,7 +79,7 @@ export function createVerifiedWriter(descriptor: number): (bytes: Uint8Array) =>
   let end = 0;
   let copy = new Uint8Array(0);
   return (bytes) => {
-    for (let at = 0; at < bytes.length; ) at += writeSync(descriptor, bytes, at, bytes.length - at, end + at);
+    for (let at = 0; at < bytes.length;) at += writeSync(descriptor, bytes, at, bytes.length - at, end + at);
     if (copy.length < bytes.length) copy = new Uint8Array(bytes.length);
     const read = readSync(descriptor, copy, 0, bytes.length, end);
     if (Buffer.compare(copy.subarray(0, read), bytes) !== 0) throw new Error(`byte ${end}: the file differs from what was written`);

@@ -92,7 +92,7 @@ class Input {
   /** @returns the first `maxBytes` up to and including the marker, which starts with a quote */
   readUntil(marker: string, maxBytes: number): string {
     let text = '';
-    for (let matched = 0; matched < marker.length; ) {
+    for (let matched = 0; matched < marker.length;) {
       const byte = this.#next();
       if (text.length < maxBytes) text += String.fromCharCode(byte);
       matched = byte === marker.charCodeAt(matched) ? matched + 1 : Number(byte === quote);

@@ -105,7 +105,7 @@ function createArrivalTest(): (origin: Visit | undefined, node: Candidate) => bo
 /** Whether some nodes can reach each other, which calls down a tree or along a pipeline can't. O(messages × nodes). */
 export function hasCycle(messages: readonly Message[]): boolean {
   let left = messages;
-  for (let count = -1; count !== left.length; ) {
+  for (let count = -1; count !== left.length;) {
     count = left.length;
     const [senders, receivers] = [new Set(left.map(({ from }) => from)), new Set(left.map(({ to }) => to))];
     left = left.filter(({ from, to }) => receivers.has(from) && senders.has(to));

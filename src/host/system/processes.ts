@@ -89,7 +89,7 @@ function readPs(selection: readonly string[]): readonly RunningProcess[] {
 export function descendantsOf(pid: number, processes: readonly RunningProcess[] = listProcesses()): readonly RunningProcess[] {
   const children = Map.groupBy(processes, ({ parentPid }) => parentPid);
   const found: RunningProcess[] = [];
-  for (const queue = [pid]; queue.length > 0; ) {
+  for (const queue = [pid]; queue.length > 0;) {
     const parent = queue.shift()!;
     const below = children.get(parent) ?? [];
     // If a pid was reused while the processes were listed, they can form a cycle.

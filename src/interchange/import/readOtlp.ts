@@ -33,7 +33,7 @@ function visitMessages(bytes: Uint8Array, visit: Visit): readonly string[] {
     return [];
   }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + 4 > bytes.length ? Infinity : at + 4 + view.getUint32(at);
     if (end > bytes.length && at === 0) throw new ImportError('byte 0', 'a text, or OTLP as protobuf', 'other bytes, or a cut-off request');
     if (end > bytes.length) return [`The file is cut off. The import left out the request that starts at byte ${at}.`];

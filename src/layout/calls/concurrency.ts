@@ -45,7 +45,7 @@ export class Concurrency {
   peakIn(fromNs: Nanoseconds, toNs: Nanoseconds): number {
     let at = this.#starts.countUpTo(fromNs);
     let peak = Math.max(0, at - this.#ends.countUpTo(fromNs));
-    for (const end = this.#starts.countBefore(toNs); at < end; ) {
+    for (const end = this.#starts.countBefore(toNs); at < end;) {
       const isWholeBlock = at % blockSize === 0 && at + blockSize <= end;
       peak = Math.max(peak, isWholeBlock ? this.#peaks[at / blockSize] : this.#counts[at]);
       at += isWholeBlock ? blockSize : 1;
@@ -115,7 +115,7 @@ class SortedTimes {
 
   #mergeInto(earlier: Float64Array, added: Float64Array): Float64Array {
     const times = this.count + added.length > earlier.length ? resizeColumn(earlier, 2 * this.count + added.length) : earlier;
-    for (let old = this.count - 1, next = added.length - 1; next >= 0; )
+    for (let old = this.count - 1, next = added.length - 1; next >= 0;)
       times[old + next + 1] = old >= 0 && times[old] > added[next] ? times[old--] : added[next--];
     return times;
   }

@@ -94,7 +94,7 @@ export class StepPyramid {
 
 function buildLevels(value: Float64Array): Level[] {
   const levels: Level[] = [];
-  for (let below: Level = { low: value, high: value }; below.low.length > fanOut; ) {
+  for (let below: Level = { low: value, high: value }; below.low.length > fanOut;) {
     const count = Math.ceil(below.low.length / fanOut);
     const level = { low: new Float64Array(count).fill(Infinity), high: new Float64Array(count).fill(-Infinity) };
     for (let at = 0; at < below.low.length; at++) {

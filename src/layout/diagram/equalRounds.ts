@@ -46,7 +46,7 @@ export function findEqualRounds(
     const { kinds } = rounds[from];
     if (!hasAll(rounds[from - 1], kinds)) continue;
     const isEqual = (round: Round): boolean => round.follows && round.kinds.size === kinds.size && hasAll(round, kinds);
-    for (to = from; to < rounds.length && isEqual(rounds[to]); ) to++;
+    for (to = from; to < rounds.length && isEqual(rounds[to]);) to++;
 
     const equal = rounds.slice(from, to);
     const isPeriodic = 2 * equal.filter(({ isAfterPause }) => isAfterPause).length > equal.length;

@@ -74,7 +74,7 @@ function binnedLines(lookup: MessageLookup, routes: readonly RouteTraffic[], win
   }
   for (const { route, first, end, earlier } of routes) {
     for (const message of earlier) add(Math.floor(Math.min(lookup.endOf(message), window.toNs) / binNs), message, 1);
-    for (let at = first; at < end; ) {
+    for (let at = first; at < end;) {
       const bin = Math.floor(lookup.startOf(route.messages[at]) / binNs);
       const next = Math.min(end, Math.max(at + 1, route.positionAt((bin + 1) * binNs)));
       add(bin, route.slowestIn(at, next), next - at);

@@ -49,7 +49,7 @@ export class MessageRoute {
   /** Among the positions [first, end), which must not be empty. */
   slowestIn(first: number, end: number): MessageIndex {
     let slowest = this.messages[first];
-    for (let at = first, maxNs = 0; at < end; ) {
+    for (let at = first, maxNs = 0; at < end;) {
       const ofBlock = at % blockSize === 0 && at + blockSize <= end ? this.#slowestOfBlock[at / blockSize] : undefined;
       const message = ofBlock ?? this.messages[at];
       const latencyNs = this.#lookup.latencyOf(message);

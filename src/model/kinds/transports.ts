@@ -3,16 +3,7 @@
 
 /** How sends are matched with receives. It also determines the format of an endpoint's key: see docs/format.md. */
 export type Matching =
-  | 'ports'
-  | 'broadcasts'
-  | 'datagrams'
-  | 'tcpSockets'
-  | 'ipcChannels'
-  | 'unixSockets'
-  | 'pipes'
-  | 'sharedMemory'
-  | 'handoffs'
-  | 'imported';
+  'ports' | 'broadcasts' | 'datagrams' | 'tcpSockets' | 'ipcChannels' | 'unixSockets' | 'pipes' | 'sharedMemory' | 'handoffs' | 'imported';
 
 interface TransportTraits {
   /** The name that users see, in English. It is the key of the translations. */

@@ -25,16 +25,7 @@ export const resumeSignal = 'SIGUSR2';
 export type Obstacle = readonly [kind: ObstacleKind, name: string];
 
 type ObstacleKind =
-  | 'addon'
-  | 'feature'
-  | 'resource'
-  | 'otherThread'
-  | 'change'
-  | 'openFile'
-  | 'afterExit'
-  | 'option'
-  | 'warning'
-  | 'otherResult';
+  'addon' | 'feature' | 'resource' | 'otherThread' | 'change' | 'openFile' | 'afterExit' | 'option' | 'warning' | 'otherResult';
 
 const obstacleClauses: Readonly<Record<ObstacleKind, (name: string) => TranslatableText>> = {
   addon: (name) => translatableText('the program loads the native addon {0}', name),

@@ -50,14 +50,7 @@ export type LimitKind =
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
-  | 'directCall'
-  | 'takenMessage'
-  | 'boundMessage'
-  | 'unknownSender'
-  | 'packageCall'
-  | 'drivenMessage'
-  | 'arrangedQueue'
-  | 'actorMessage';
+  'directCall' | 'takenMessage' | 'boundMessage' | 'unknownSender' | 'packageCall' | 'drivenMessage' | 'arrangedQueue' | 'actorMessage';
 /** `created`: for a real file that did not exist, the outermost part of its path that was missing. */
 export type Limit = readonly [kind: LimitKind, name: string, created?: string | null];
 

@@ -62,16 +62,7 @@ export const factProbes: readonly FactProbe[] = [
  * - `madeLocally`: as `made`, in a local or reassigned variable of a file with a template. It may be a message, so it is no rival.
  */
 export type StateClaim =
-  | 'holder'
-  | 'newHolder'
-  | 'alias'
-  | 'onlyAlias'
-  | 'whole'
-  | 'nextWhole'
-  | 'candidate'
-  | 'nextCandidate'
-  | 'made'
-  | 'madeLocally';
+  'holder' | 'newHolder' | 'alias' | 'onlyAlias' | 'whole' | 'nextWhole' | 'candidate' | 'nextCandidate' | 'made' | 'madeLocally';
 
 const roleWords = ['role', 'state', 'status', 'phase', 'mode', 'stage', 'behavio'];
 

@@ -70,7 +70,7 @@ function replaceValues(payload: Uint8Array): Uint8Array {
   // A replacement is at most one byte longer than its record, which has at least five.
   const output = new Uint8Array(Math.ceil(payload.length * 1.2));
   let length = 0;
-  for (let at = 0; at < payload.length; ) {
+  for (let at = 0; at < payload.length;) {
     finder.found = null;
     const end = unlessDamaged(() => reader.read(payload, finder, at, at + 1));
     // Unreadable bytes may hold values. The opcode alone lets a reader find the damage at the same record.

@@ -48,7 +48,7 @@ export function historyOf(trace: Trace, task: TaskIndex): TaskHistory {
   return {
     length: slices.length + waits.length,
     *[Symbol.iterator]() {
-      for (let slice = 0, wait = 0; slice < slices.length || wait < waits.length; ) {
+      for (let slice = 0, wait = 0; slice < slices.length || wait < waits.length;) {
         const isSlice = wait === waits.length || (slice < slices.length && isBefore(slice, wait));
         yield isSlice ? { kind: 'slice', index: slices[slice++]! } : { kind: 'wait', index: waits[wait++]! };
       }

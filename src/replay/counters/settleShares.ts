@@ -33,7 +33,7 @@ export function settleShares(series: readonly SampledSeries[]): readonly Sampled
 /** One for each time at which either series changes. */
 function stepsOf(running: SampledSeries, runnable: SampledSeries): readonly Interval[] {
   const steps: Interval[] = [];
-  for (let [ran, waited] = [0, 0]; ran < running.fromNs.length || waited < runnable.fromNs.length; ) {
+  for (let [ran, waited] = [0, 0]; ran < running.fromNs.length || waited < runnable.fromNs.length;) {
     const fromNs = Math.min(running.fromNs[ran] ?? Infinity, runnable.fromNs[waited] ?? Infinity);
     if (running.fromNs[ran] === fromNs) ran++;
     if (runnable.fromNs[waited] === fromNs) waited++;

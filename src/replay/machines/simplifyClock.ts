@@ -13,7 +13,7 @@ export function simplifyClock(shifts: Shifts, first: number, end: number, drift:
   const { timeNs, shift, errorNs } = shifts;
   const clock: ClockPoint[] = [];
   const add = (at: number, error: number): unknown => clock.push([timeNs[at], Math.round(timeNs[at] + shift[at]), Math.ceil(error)]);
-  for (let from = first; from < end - 1; ) {
+  for (let from = first; from < end - 1;) {
     const to = endOfLine(shifts, from, end);
     const slope = (shift[to] - shift[from]) / (timeNs[to] - timeNs[from]);
     const errorAt = (at: number): number => errorNs[at] + Math.abs(shift[from] + slope * (timeNs[at] - timeNs[from]) - shift[at]);

@@ -88,7 +88,7 @@ function orderByAcceptance(accepted: readonly Accepted[], clients: number): Read
  */
 function connectInOrder(clients: Client[], queue: ReadonlyMap<number, Accepted>, connections: Connection[]): void {
   clients.sort((a, b) => a.startNs - b.startNs);
-  for (let first = 0; first < clients.length; ) {
+  for (let first = 0; first < clients.length;) {
     let end = first + 1;
     for (let { endNs } = clients[first]; end < clients.length && clients[end].startNs <= endNs; end++)
       endNs = Math.max(endNs, clients[end].endNs);

@@ -86,7 +86,7 @@ class ReceiverMatching {
     const isStartCertain = delivered.length === 0 || startNs[delivered[0]] >= since;
     // If receives are missing, an unsure post may be the reason, so those from it on can't be counted.
     const unsureAt = this.#receiver.in.length < delivered.length ? delivered.findIndex((post) => posts.unsure.has(post)) : -1;
-    for (let first = 0; first < delivered.length; ) {
+    for (let first = 0; first < delivered.length;) {
       const end = posts.endOfOverlap(delivered, first);
       const isCertain = isStartCertain && posts.areOfOneThread(delivered, first, end) && startNs[delivered[end - 1]] <= this.#knownUntil;
       for (let at = first; at < end; at++) this.#deliver(delivered[at], isCertain && (unsureAt < 0 || at < unsureAt));

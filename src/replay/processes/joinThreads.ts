@@ -194,7 +194,7 @@ function threadKey(process: number, threadId: number): string {
 function skipTaken(next: Map<number, number>, at: number): number {
   let free = at;
   for (let to = next.get(free); to !== undefined; to = next.get(free)) free = to;
-  for (let passed = at; passed < free; ) {
+  for (let passed = at; passed < free;) {
     const to = next.get(passed)!;
     next.set(passed, free);
     passed = to;

@@ -94,7 +94,7 @@ export class Line {
   #write(message: object): void {
     this.sentLines++;
     const bytes = toBytes(`${stringify(message)}\n`);
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const context: { errno?: number } = {};
       at += this.#files.writeBuffer(this.#pipe.fd, bytes, at, bytes.length - at, null, undefined, context);
       if (context.errno !== undefined) this.#hangUp();

@@ -75,7 +75,7 @@ async function whenIdle(until: AbortSignal, idle: () => void): Promise<void> {
   for (const name of channels) subscribe(name, add);
   const echo = createSocket('udp4').bind(0, '127.0.0.1');
   await once(echo, 'listening');
-  for (let quietTrips = 0, before = ''; !until.aborted; ) {
+  for (let quietTrips = 0, before = ''; !until.aborted;) {
     // It arrives after what the sockets have sent before.
     echo.send('.', echo.address().port, '127.0.0.1');
     await once(echo, 'message');

@@ -123,7 +123,7 @@ export class SegmentFile {
   }
 
   #write(bytes: Uint8Array, start: number): void {
-    for (let at = 0; at < bytes.length; ) at += writeSync(this.#descriptor, bytes, at, bytes.length - at, start + at);
+    for (let at = 0; at < bytes.length;) at += writeSync(this.#descriptor, bytes, at, bytes.length - at, start + at);
   }
 
   /** Releases the space after the last frame, except for the reserved bytes, which become zeros. Never throws. */

@@ -99,7 +99,7 @@ function closeFrames(descriptor: number, start: number): { readonly end: number;
   let end = start;
   let records = 0;
   const bytes = new Uint8Array(frameHeaderBytes);
-  for (let header: FrameHeader | null = null; header?.isOpen !== true; ) {
+  for (let header: FrameHeader | null = null; header?.isOpen !== true;) {
     bytes.fill(0);
     readSync(descriptor, bytes, 0, frameHeaderBytes, end);
     header = readFrameHeader(bytes, 0);

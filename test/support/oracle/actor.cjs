@@ -185,7 +185,7 @@ const steps = {
     if (links[link].ends[1] === self) usePort(link, port2);
   },
   spin({ ms }) {
-    for (const end = performance.now() + ms; performance.now() < end; );
+    for (const end = performance.now() + ms; performance.now() < end;);
   },
   timer: ({ ms }) => new Promise((resolve) => setTimeout(() => resolve(notice('timer', now(), [])), ms)),
 };

@@ -48,7 +48,7 @@ export function findServerDeadlocks(trace: Trace): readonly Found[] {
 function cycleOf(trace: Trace, victim: Command): readonly Member[] | undefined {
   const transactions = transactionsByCommand(trace);
   const others: Member[] = [];
-  for (let wants: Command | undefined = victim; wants !== undefined && others.length < maxMembers; ) {
+  for (let wants: Command | undefined = victim; wants !== undefined && others.length < maxMembers;) {
     const holders: readonly Command[] = blockersOf(trace, wants).map(({ held }) => held.command);
     const ofVictim = holders.find((each) => transactions.get(each) === transactions.get(victim));
     if (ofVictim !== undefined) return [{ holds: ofVictim, wants: victim }, ...others];

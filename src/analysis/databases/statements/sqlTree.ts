@@ -18,10 +18,7 @@ export interface Operation {
 }
 
 export type Expression =
-  | Column
-  | Operation
-  | { readonly kind: 'input'; readonly name: string }
-  | { readonly kind: 'subquery'; readonly query: Query };
+  Column | Operation | { readonly kind: 'input'; readonly name: string } | { readonly kind: 'subquery'; readonly query: Query };
 
 export type TableName = Pick<Statement, 'schema' | 'table'>;
 

@@ -17,15 +17,7 @@ import type { Read, SliceNode } from '../slice/slicer.ts';
  * - `shared`: the read has got what an earlier call has left.
  */
 export type AnomalyType =
-  | 'lostUpdate'
-  | 'staleCheck'
-  | 'overwritten'
-  | 'foreign'
-  | 'interleaved'
-  | 'overtaken'
-  | 'early'
-  | 'stale'
-  | 'shared';
+  'lostUpdate' | 'staleCheck' | 'overwritten' | 'foreign' | 'interleaved' | 'overtaken' | 'early' | 'stale' | 'shared';
 
 export interface Anomaly {
   readonly type: AnomalyType;

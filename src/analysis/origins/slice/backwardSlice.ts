@@ -82,7 +82,7 @@ class Search {
   }
 
   run(): Slice {
-    for (let count = 0; count < maxNodes; ) {
+    for (let count = 0; count < maxNodes;) {
       const next = this.#open.pop();
       const node = next ?? this.#postponed.find((queue) => queue.length > 0)?.shift();
       if (node === undefined) return this.#slice;

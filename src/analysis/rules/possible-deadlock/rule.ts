@@ -116,7 +116,7 @@ function heldDuring(holds: readonly LockUse[], use: LockUse): readonly LockUse[]
 
 function callersOf(trace: Trace, task: TaskIndex, byHolder: ReadonlyMap<TaskIndex, readonly LockUse[]>): readonly TaskIndex[] {
   const callers: TaskIndex[] = [];
-  for (let at = task; at >= 0 && callers.length < maxCallers; ) {
+  for (let at = task; at >= 0 && callers.length < maxCallers;) {
     callers.push(at);
     at =
       byHolder

@@ -60,7 +60,7 @@ export async function stepCluster(
           for (const output of early!) printOutput(...output);
           early = null;
         });
-        for (let problem: string | null = null; !steps.state.isOver; ) {
+        for (let problem: string | null = null; !steps.state.isOver;) {
           machine.notePresent(steps.traceMs);
           print({ ...steps.state, trace, ...(problem !== null && { problem }) });
           const { value: line = 'quit' } = await lines.next();

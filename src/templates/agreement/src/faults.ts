@@ -26,7 +26,7 @@ export function randomWorld(seed: number, size: number, model: FaultModel = {}):
   const random = createRandom(-seed);
   const rate = losesAndDuplicates ? 0.05 : 0;
   const faults: Fault[] = [];
-  for (let fromMs = 0; kinds && faults.length < size - 1; ) {
+  for (let fromMs = 0; kinds && faults.length < size - 1;) {
     fromMs += random() * 2 * intervalMs;
     // Faults prefer P0, then P1, and so on: the order in which nodes become coordinators.
     const victim = random() < 0.5 ? faults.length : pick(range(size), random);

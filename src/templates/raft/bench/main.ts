@@ -30,7 +30,7 @@ async function measure({ addresses }: BenchCluster, operation: string, clientCou
   async function useStore(_: unknown, index: number): Promise<void> {
     const socket = await openConnection(addresses[index % addresses.length]!);
     const [path, body] = requests[operation]!(`key ${index}`);
-    for (let callMs = performance.now(); callMs < startMs + roundMs; ) {
+    for (let callMs = performance.now(); callMs < startMs + roundMs;) {
       await post(socket, path, body);
       const returnMs = performance.now();
       latenciesMs.push(returnMs - callMs);

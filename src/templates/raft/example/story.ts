@@ -50,7 +50,7 @@ export async function count(scene: Scene, name: string, signal: AbortSignal): Pr
 }
 
 async function increment({ history }: Scene, name: string, client: Client): Promise<void> {
-  for (let isDone = false; !isDone; ) {
+  for (let isDone = false; !isDone;) {
     const expected = (await history.record(name, client, { kind: 'get', key })) as string;
     // If another client was faster, the counter no longer has this value.
     isDone = (await history.record(name, client, { kind: 'replace', key, expected, value: `${Number(expected) + 1}` })) as boolean;

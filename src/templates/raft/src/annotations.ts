@@ -18,7 +18,7 @@ export function stateOf({ role, currentTerm: term, commitIndex: commit, log }: R
 /** `1×70 2×5` is 70 entries of term 1, then 5 of term 2. `?` stands for those in a snapshot, and those before the last four terms. */
 function describeLog(log: Log): string {
   const runs: string[] = [];
-  for (let end = log.lastIndex; end > 0; ) {
+  for (let end = log.lastIndex; end > 0;) {
     const term = runs.length < 4 ? log.termAt(end) : null;
     const start = term === null ? 1 : log.startOfTerm(end);
     runs.unshift(`${term ?? '?'}×${end - start + 1}`);

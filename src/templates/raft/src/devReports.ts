@@ -14,9 +14,7 @@ export interface StateReport {
 }
 
 export type Report =
-  | StateReport
-  | { readonly kind: 'elected'; readonly term: number }
-  | { readonly kind: 'badMachine'; readonly message: string };
+  StateReport | { readonly kind: 'elected'; readonly term: number } | { readonly kind: 'badMachine'; readonly message: string };
 
 const maxCommandLength = 100;
 

@@ -60,7 +60,7 @@ test('a leader that stands still is replaced, catches up when it continues, and 
 test('a cluster under chaos behaves like a single copy of the data, and recovers', async (t) => {
   await checkDuring(t, async (cluster, log) => {
     const running: Promise<unknown>[] = [];
-    for (const endMs = performance.now() + chaosMs; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + chaosMs; performance.now() < endMs;) {
       const name = random.chance(0.25) ? 'mend' : random.pick(Object.keys(faults));
       const victims = chooseVictims(cluster);
       log.push(`${name} ${victims.join(' ')}`);

@@ -76,6 +76,6 @@ export class Warehouse {
 
 function simulateDay(): number {
   let demand = 0;
-  for (const endMs = performance.now() + 10; performance.now() < endMs; ) demand += Math.random() < 0.5 ? 1 : 0;
+  for (const endMs = performance.now() + 10; performance.now() < endMs;) demand += Math.random() < 0.5 ? 1 : 0;
   return demand;
 }

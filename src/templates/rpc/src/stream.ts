@@ -80,7 +80,7 @@ export class ItemQueue {
   }
 
   async *read(): AsyncGenerator<unknown, void> {
-    for (let consumed = 0; ; ) {
+    for (let consumed = 0; ;) {
       if (this.#items.length > 0) {
         yield this.#items.shift();
         consumed += 1;

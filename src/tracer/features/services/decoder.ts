@@ -96,7 +96,7 @@ export class Queue<Item> {
 
   /** Visits the oldest items, until `visit` returns false. */
   visit(visit: (item: Item) => boolean): void {
-    for (let link = this.#head; link !== undefined && visit(link.item); ) link = link.next;
+    for (let link = this.#head; link !== undefined && visit(link.item);) link = link.next;
   }
 }
 

@@ -58,7 +58,7 @@ export class RespReader {
   }
 
   push(bytes: Buffer, end: number): void {
-    for (let at = 0; at < end; ) {
+    for (let at = 0; at < end;) {
       if (this.#rest > 0) at = this.#readBulk(bytes, at, end);
       else if (this.#shape === shapes.unknown) this.#start(bytes[at++]!);
       else at = this.#shape === shapes.line ? this.#readLine(bytes, at, end) : this.#readNumber(bytes, at, end);

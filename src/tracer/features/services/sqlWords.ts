@@ -66,7 +66,7 @@ export class SqlWords {
       if (isLetter(byte)) return this.#readWord(this.#at, 0);
       if (isDigit(byte)) return this.#readNumber();
       if (byte === this.#quote) return this.#readWord(this.#at + 1, byte);
-      if (byte === dollar && isDigit(following)) for (this.#at++; this.#at < this.#end && isDigit(bytes[this.#at]!); ) this.#at++;
+      if (byte === dollar && isDigit(following)) for (this.#at++; this.#at < this.#end && isDigit(bytes[this.#at]!);) this.#at++;
       else if (byte === slash && following === star) this.#skipBlockComment();
       else if (byte === dash && following === dash) this.#skipLineComment();
       else if (isHarmless[byte] === 0) break;

@@ -47,7 +47,7 @@ async function popAll(client) {
 }
 
 async function readAll(client) {
-  for (let after = '0'; ; ) {
+  for (let after = '0'; ;) {
     const entries = client.entries(await client.read(after));
     for (const { text } of entries) await handle(text);
     after = entries.at(-1).id;

@@ -30,7 +30,7 @@ function endOfFrame(sent: Buffer, headerStart: number): number {
   const checksumBytes = descriptor & 4;
 
   let end = headerStart + 1 + windowBytes + dictionaryBytes + sizeBytes;
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     const block = readNumber(sent, end, 3);
     const repeatsOneByte = ((block >> 1) & 3) === 1;
     end += 3 + (repeatsOneByte ? 1 : block >> 3);

@@ -35,7 +35,7 @@ export const realDisk: Disk = {
     syncFolder(folder);
     return {
       write(bytes, position) {
-        for (let done = 0; done < bytes.length; ) done += fs.writeSync(file, bytes, done, bytes.length - done, position + done);
+        for (let done = 0; done < bytes.length;) done += fs.writeSync(file, bytes, done, bytes.length - done, position + done);
       },
       truncate: (length) => fs.ftruncateSync(file, length),
       sync: () => syncData(file),

@@ -16,7 +16,7 @@ export function nameInClone(head: Uint8Array, length: number, names: MessageName
     const first = texts < textsOfList ? scalarAt(head, 4, length) : undefined;
     return typeof first === 'string' && names.firstElements.accepts(first) ? first : '';
   }
-  for (let at = 3; head[2] === 0x6f && at + 1 < length && head[at] === textTag; ) {
+  for (let at = 3; head[2] === 0x6f && at + 1 < length && head[at] === textTag;) {
     const value = at + 2 + head[at + 1]!;
     if (value >= length) break;
     const field = names.fields.at(head, at + 2, value);

@@ -85,7 +85,7 @@ export class Framing {
   read(chunk: Chunk, offset: number, total: number): void {
     if (offset === 0) this.#endsInWrite = 0;
     this.poorName = undefined;
-    for (let at = 0; at < chunk.length && this.#part !== 'unknown'; ) {
+    for (let at = 0; at < chunk.length && this.#part !== 'unknown';) {
       if (this.#part === 'line') at = this.#readLine(chunk, at);
       else if (this.#part === 'body') at = this.#readBody(chunk, at);
       else if (this.#part === 'text') this.#readText(byteAt(chunk, at++));

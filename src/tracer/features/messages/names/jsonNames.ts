@@ -126,7 +126,7 @@ function offerInnerData(head: Uint8Array, start: number, length: number, names: 
 
 function isList(head: Uint8Array, start: number, length: number): boolean {
   let texts = 0;
-  for (let at = skipSpaces(head, start + 1, length); at < length && head[at] === quote; ) {
+  for (let at = skipSpaces(head, start + 1, length); at < length && head[at] === quote;) {
     if (++texts === textsOfList) return true;
     at = skipSpaces(head, endOfText(head, at + 1, length) + 1, length);
     if (at >= length || head[at] !== comma) break;

@@ -89,7 +89,7 @@ class Modules {
 
   /** Indexes about this many characters. */
   index(length: number): void {
-    for (const goal = this.#indexedLength + length; this.#indexedLength < goal && !this.isIndexed; ) {
+    for (const goal = this.#indexedLength + length; this.#indexedLength < goal && !this.isIndexed;) {
       const module = this.all[this.#indexedCount]!;
       const source = this.#textOf(module);
       const start = module.indexedUntil;

@@ -75,7 +75,7 @@ class ShapeBuilder {
     const name = textOf(bytes, start + 5, nameEnd);
     this.#isReadable &&= bytes[start] === sequenceKind && sequenceNames.has(name) && start + 1 + littleEndian32(bytes, start + 1) === end;
     let text = '';
-    for (let at = nameEnd + 1; at < end && this.#isReadable; ) {
+    for (let at = nameEnd + 1; at < end && this.#isReadable;) {
       const documentEnd = at + littleEndian32(bytes, at);
       this.#isReadable = documentEnd > at && documentEnd <= end;
       if (!this.#isReadable) break;

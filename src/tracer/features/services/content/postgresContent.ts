@@ -218,7 +218,7 @@ function readTypes(bytes: Buffer, start: number, end: number): readonly ValueTyp
 function readColumns(bytes: Buffer, start: number, end: number): Columns {
   const types: ValueType[] = [];
   let names = '';
-  for (let at = start + 2; types.length < maxColumns; ) {
+  for (let at = start + 2; types.length < maxColumns;) {
     const nameEnd = endOfText(bytes, at, end);
     if (nameEnd + columnBytes > end) break;
     const name = textOf(bytes, at, nameEnd);

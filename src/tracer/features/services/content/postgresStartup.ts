@@ -39,7 +39,7 @@ export function readStartup(hasher: ValueHasher, bytes: Buffer, start: number, e
 /** A setting of the message itself overrides one among its options. */
 function readSettings(bytes: Buffer, start: number, end: number): ReadonlyMap<string, string> {
   const settings = new Map<string, string>();
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const value = endOfText(bytes, at, end) + 1;
     const name = textOf(bytes, at, value - 1);
     at = endOfText(bytes, value, end) + 1;

@@ -15,7 +15,7 @@ import { ioredis, runCases, times, unique } from './setup.mjs';
 const jobs = unique('jobs');
 
 function compute(ms) {
-  for (const endMs = performance.now() + ms; performance.now() < endMs; ) statSync('.');
+  for (const endMs = performance.now() + ms; performance.now() < endMs;) statSync('.');
 }
 
 /** Resolves right before the work, without a poll in between. */
