@@ -1,6 +1,6 @@
 // Generates drivers that move one object through the arrays of four nodes, and knows who has sent it each time.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const nodeClass = `class Peer {
   inbox = [];
@@ -77,8 +77,12 @@ function stepsOf(one, other, third, drain, isOfDriver) {
 const choice = fc.tuple(fc.shuffledSubarray([0, 1, 2, 3], { minLength: 3 }), fc.constantFrom(...drains), fc.nat(9999));
 
 /** `got` has the ids of the senders of a node, in the order of arrival. */
-export function generateDrivers(seed, count) {
-  const plans = fc.sample(fc.array(choice, { minLength: 6, maxLength: 30, size: 'max' }), { seed, numRuns: count, unbiased: true });
+export async function generateDrivers(seed, count) {
+  const plans = await fc.sample(fc.array(choice, { minLength: 6, maxLength: 30, size: 'max' }), {
+    seed,
+    numRuns: count,
+    plugins: [fc.unbiased()],
+  });
   const drivers = plans.map((plan, index) => {
     const isOfDriver = index % 2 === 0;
     const peers = [...'abcd'].map((name, at) => ({

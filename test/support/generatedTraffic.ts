@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Arrangement, arrangeTrace } from '../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
 import { sliceDiagram } from '../../src/layout/diagram/sliceDiagram.ts';
@@ -44,25 +44,24 @@ const choices = fc.record({
   pauseMs: fc.constantFrom(0, 10),
 });
 
-export function generatePairs(seed: number): readonly Pair[] {
+export async function generatePairs(seed: number): Promise<readonly Pair[]> {
   const own = transports.filter((_, at) => at % seedsForAll === seed % seedsForAll);
-  return fc
-    .sample(choices, { seed, numRuns: own.length, unbiased: true })
-    .map(({ mute, victim, diesAfter, isNamed, pauseMs, ...sent }, at) => {
-      const transport = own[at];
-      const hasRequests = ofRequests.includes(transport);
-      const sideOf = (role: (typeof roles)[number]): Side => {
-        const isMute = hasRequests ? role === 'host' : role === mute;
-        // A stream joins the writes of a burst, and only names tell them apart.
-        const all = isNamed ? sent[role] : sent[role].map((burst) => burst.slice(0, 1));
-        return {
-          bursts: isMute ? [] : all,
-          answers: hasRequests && role === 'host' && mute !== 'host',
-          diesAfter: role === victim ? diesAfter : 0,
-        };
+  const chosen = await fc.sample(choices, { seed, numRuns: own.length, plugins: [fc.unbiased()] });
+  return chosen.map(({ mute, victim, diesAfter, isNamed, pauseMs, ...sent }, at) => {
+    const transport = own[at];
+    const hasRequests = ofRequests.includes(transport);
+    const sideOf = (role: (typeof roles)[number]): Side => {
+      const isMute = hasRequests ? role === 'host' : role === mute;
+      // A stream joins the writes of a burst, and only names tell them apart.
+      const all = isNamed ? sent[role] : sent[role].map((burst) => burst.slice(0, 1));
+      return {
+        bursts: isMute ? [] : all,
+        answers: hasRequests && role === 'host' && mute !== 'host',
+        diesAfter: role === victim ? diesAfter : 0,
       };
-      return { transport, hasWorker: ofThreads.includes(transport), isNamed, pauseMs, host: sideOf('host'), guest: sideOf('guest') };
-    });
+    };
+    return { transport, hasWorker: ofThreads.includes(transport), isNamed, pauseMs, host: sideOf('host'), guest: sideOf('guest') };
+  });
 }
 
 /** Returns the ways in which the diagram breaks the law, and how many messages it was tested on. */

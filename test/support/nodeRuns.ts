@@ -1,6 +1,6 @@
 // Builds traces of nodes that exchange messages and change their states, from a list of steps.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { observationTypes } from '../../src/model/facts/observations.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { codeOf, transports } from '../../src/model/vocabulary.ts';

@@ -1,6 +1,6 @@
 // Records of a random program whose calls, promises and timers behave as in Node.js. Most of them settle, some much later than others.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RecordWriter } from '../../src/model/wire/recordWriter.ts';
 import { recordedBytes, site } from './recordStream.ts';
 

@@ -1,6 +1,6 @@
 // Random records of one thread. Some are inconsistent, as in a damaged or incomplete trace.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unknownAwaited } from '../../src/model/wire/records.ts';
 import type { RecordWriter } from '../../src/model/wire/recordWriter.ts';
 import { site } from './recordStream.ts';

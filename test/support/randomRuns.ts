@@ -1,6 +1,6 @@
 // Random runs of four threads, delivered frame by frame in random order.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ThreadHeader } from '../../src/model/contract/threadHeader.ts';
 import { type RandomRecord, randomRecords, writeRandomRecords } from './randomRecords.ts';
 import { recordedBytes } from './recordStream.ts';

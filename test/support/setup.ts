@@ -1,7 +1,7 @@
 // Runs before each test file: seeds the property tests, shares compiled modules between workers, and skips what the platform can't run.
 
 import { enableCompileCache, flushCompileCache } from 'node:module';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, beforeEach } from 'vitest';
 import { isTestLeftOut } from '../../scripts/testing/skips.mjs';
 import { compileCacheFolder } from './compileCache.ts';

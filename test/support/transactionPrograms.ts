@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { recordProgram } from './serviceCases.ts';
 
@@ -94,8 +94,8 @@ function sourceOfScenario(server, { calls: [first, second], isSameFunction, leve
   return `{ name: '${name}', order: '${order.join('')}', begin: [begin('${level}'), begin('${level}')], calls: [\n${calls.join(',\n')},\n] }`;
 }
 
-export function judgeGenerated(server, seed, count, options) {
-  const scenarios = fc.sample(arbitraryScenario(server), { seed, numRuns: count, unbiased: true });
+export async function judgeGenerated(server, seed, count, options) {
+  const scenarios = await fc.sample(arbitraryScenario(server), { seed, numRuns: count, plugins: [fc.unbiased()] });
   const sources = scenarios.map((each, at) => sourceOfScenario(server, each, `t${at}`));
   return judge(server, `${helpers}\nconst scenarios = [${sources.join(',\n')}];`, options, sources);
 }

@@ -4,7 +4,7 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { placeAt } from '../../src/analysis/values/places.ts';
 import { valueLogOf } from '../../src/analysis/values/valueLog.ts';
 import { writersOf } from '../../src/analysis/values/writers.ts';
@@ -111,7 +111,7 @@ export async function checkWriters(seed, scenarios) {
   const cwd = makeFolder();
   const lines = [
     'import { foreign, moved, see, wrote } from "oracle"; const pass = (x) => x, many = Array(1010).fill(0), long = "k".repeat(300);',
-    ...fc.sample(fc.array(body, { minLength: 2, maxLength: 3 }), { seed, numRuns: scenarios }).flatMap(scenarioOf),
+    ...(await fc.sample(fc.array(body, { minLength: 2, maxLength: 3 }), { seed, numRuns: scenarios })).flatMap(scenarioOf),
   ].map((line, at) => line.replaceAll('LINE', String(at + 1)));
   mkdirSync(join(cwd, 'node_modules/oracle'), { recursive: true });
   writeFileSync(join(cwd, 'node_modules/oracle/index.js'), oracle);

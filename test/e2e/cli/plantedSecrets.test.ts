@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, zstdDecompressSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -17,7 +17,7 @@ const byEnvironment = ['variable', 'urlPassword', 'loaded', 'loadedInFlood', 'lo
 const byShape = ['credentials', 'query', 'token', 'pathToken', 'mail', 'option'] as const;
 const places = [...byEnvironment, ...byShape, 'literal'] as const;
 /** Twelve characters. The digits let each one look like a token in a path. */
-const values = fc.sample(fc.noBias(fc.stringMatching(/^[g-z]{3}\d[G-Z]{3}\d[g-z]{4}$/)), { numRuns: places.length });
+const values = await fc.sample(fc.noBias(fc.stringMatching(/^[g-z]{3}\d[G-Z]{3}\d[g-z]{4}$/)), { numRuns: places.length });
 const secrets = Object.fromEntries(places.map((place, at) => [place, values[at]!])) as Record<(typeof places)[number], string>;
 
 const shapes = `http://ada:${secrets.credentials}@db.test/a?page=${secrets.query} ghp_${secrets.token} --password=${secrets.option}`;

@@ -10,7 +10,7 @@ import { seed } from '../../support/seed.ts';
 import { record } from '../support/record.ts';
 import { makeFolder } from '../support/runs.ts';
 
-const { drivers, source } = generateDrivers(seed, 240);
+const { drivers, source } = await generateDrivers(seed, 240);
 /** Each has the nodes `a` to `c`, of which `a` has the object. The senders are those of what `c` gets. */
 const cases = [
   ['a broadcast from an outbox', 'a.post(); for (const m of a.outbox) for (const to of [b, c]) to.receive(m);', 'a'],

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { indexes } from '../../../src/model/columns/orderByTime.ts';
@@ -72,7 +72,7 @@ const withoutGlobals = `const originals = { Number, Proxy };
   Object.assign(globalThis, originals);`;
 
 it('random programs, returns that a finally block cancels, and replaced global classes have the same trace under a debugger', async () => {
-  const bodies = [withoutGlobals, ...canceledReturns, ...fc.sample(program, { numRuns: byEffort(30, 150) })];
+  const bodies = [withoutGlobals, ...canceledReturns, ...(await fc.sample(program, { numRuns: byEffort(30, 150) }))];
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));
   await expectSameTrace(process.execPath, file, 'full');

@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { leftAfterRun } from '../../../src/cli/check/leftText.ts';

@@ -22,12 +22,12 @@ async function expectEveryMessage(pairs: readonly Pair[]): Promise<void> {
 }
 
 const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
-it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', (each) =>
-  expectEveryMessage(generatePairs(each)),
+it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', async (each) =>
+  expectEveryMessage(await generatePairs(each)),
 );
 
-it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', (each) =>
-  expectEveryMessage(generatePairs(each).filter(({ transport }) => transport === 'workerMessage')),
+it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', async (each) =>
+  expectEveryMessage((await generatePairs(each)).filter(({ transport }) => transport === 'workerMessage')),
 );
 
 it('a request of HTTP/2 arrives in the trace if the server reads it after its client is gone', async () => {

@@ -3,7 +3,7 @@
 // All programs share one recording of three threads, and each operation has a line. The threads take turns through the `Atomics` of
 // another context, which the tracer does not see, so the reference knows the schedule.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
 import { findDataRaces } from '../../../src/analysis/memory/dataRaces.ts';
@@ -80,7 +80,7 @@ const driver = `
   waitFor(steps.length);`;
 
 it('reports exactly the accesses that race with an earlier one @variant', async () => {
-  const programs = fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), {
+  const programs = await fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), {
     numRuns: 80,
     seed: Number(process.env.TEST_SEED ?? 1),
   });

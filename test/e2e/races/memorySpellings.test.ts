@@ -5,7 +5,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
 import { findDataRaces } from '../../../src/analysis/memory/dataRaces.ts';
@@ -69,11 +69,13 @@ const spelling = fc.record({
   isImported: fc.boolean(),
   order: fc.constantFrom('message', 'spin', 'wait', 'stream'),
 });
-const programs = fc.sample(spelling, { numRuns: 2 * accesses.length, seed: Number(process.env.TEST_SEED ?? 1) }).flatMap((each, at) => {
-  const { code, other } = accesses[at % accesses.length];
-  const twin = { use: each.shape(code).replaceAll('$', each.name), other, isImported: each.isImported, order: each.order };
-  return [{ ...twin, order: 'none' }, twin];
-});
+const programs = (await fc.sample(spelling, { numRuns: 2 * accesses.length, seed: Number(process.env.TEST_SEED ?? 1) })).flatMap(
+  (each, at) => {
+    const { code, other } = accesses[at % accesses.length];
+    const twin = { use: each.shape(code).replaceAll('$', each.name), other, isImported: each.isImported, order: each.order };
+    return [{ ...twin, order: 'none' }, twin];
+  },
+);
 
 const imports = "import { createHash, randomFillSync } from 'node:crypto'; import library from 'library';";
 const entryOf = ({ use, other, isImported, order }, at) => `{

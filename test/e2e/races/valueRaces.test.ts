@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findingsWithoutInputs } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { listPids, readEnvironment } from '../../../src/host/system/processes.ts';
 import { valueOrNull } from '../../../src/host/valueOrNull.ts';
@@ -71,7 +71,7 @@ setInterval(() => socket.send('PING', 7001, '127.0.0.1'), 1000);`;
 const timeout = byEffort(testTimeoutMs, 600_000);
 
 it('property: a program leaves the same files with "run" as without it', { timeout }, async () => {
-  const property = fc.asyncProperty(sources, async (source) => {
+  const property = fc.property(sources, async (source) => {
     const [alone, traced] = [makeWorld(source), makeWorld(source)];
     await run(node, ['app.cjs'], alone.options);
     expect(await runCliHere(traced.options, 'run', '--quiet', '--out', 'build.ctrace', 'app.cjs')).toMatchObject({ code: 0 });
@@ -82,7 +82,7 @@ it('property: a program leaves the same files with "run" as without it', { timeo
 
 it('property: "explore" deletes and cuts no real file, and leaves no process', { timeout }, async () => {
   const power = ['--faults', 'power', '--start', 'node app.cjs'];
-  const property = fc.asyncProperty(sources, fc.constantFrom(['app.cjs'], power, ['--in-place', ...power]), async (source, args) => {
+  const property = fc.property(sources, fc.constantFrom(['app.cjs'], power, ['--in-place', ...power]), async (source, args) => {
     // Each start notes how large the real files are, by their inodes.
     const noteSizes = `for (const name of fs.readdirSync('data')) {
   const status = fs.lstatSync('data/' + name);

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { lookCloser } from '../../../src/host/runFolder/lookCloser.ts';
@@ -74,7 +74,7 @@ it.each(switchings)(
   'property: rapid changes of the level leave no pending task and no false stall, under Node $version, $writeMode',
   async ({ path, writeMode }) => {
     const file = join(makeFolder(), 'random.mjs');
-    writeFileSync(file, programOf(fc.sample(awaited, { numRuns: 30 })));
+    writeFileSync(file, programOf(await fc.sample(awaited, { numRuns: 30 })));
     const run = startDirectly(path, file, { level: 'watch', writeMode, thresholds: realThresholds });
     let changes = 0;
     const timer = setInterval(() => lookCloser(run.folder, changes++ % 2 === 0 ? 3600e9 : 0), 37);

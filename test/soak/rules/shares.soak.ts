@@ -3,7 +3,7 @@
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { commandLine, type Soak, type SoakResult, watchRun } from '../soak.ts';
@@ -67,7 +67,7 @@ export const soak: Soak = async function* () {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'shares-')));
   try {
     const alone = names.map((name): [string, number][] => [[name, 600]]);
-    for (const plan of [...alone, ...fc.sample(plans, { seed: 1, numRuns: programCount })]) yield await compare(folder, plan);
+    for (const plan of [...alone, ...(await fc.sample(plans, { seed: 1, numRuns: programCount }))]) yield await compare(folder, plan);
   } finally {
     rmSync(folder, { recursive: true });
   }

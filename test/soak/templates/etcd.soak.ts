@@ -35,7 +35,10 @@ const comparable = ({ status, body: { header, ...body } }: Answer) => ({ status,
 async function compare(raft: KeyValueServer, etcd: KeyValueServer, seed: number): Promise<string> {
   const counts = { same: 0, refused: 0 };
   const everything = { method: 'range', request: { key: 'AA==', range_end: 'AA==' }, isDamaged: false };
-  for (const { method, request, isDamaged } of [...generateRequests(Number(process.env['SOAK_REQUESTS'] ?? 20_000), seed), everything]) {
+  for (const { method, request, isDamaged } of [
+    ...(await generateRequests(Number(process.env['SOAK_REQUESTS'] ?? 20_000), seed)),
+    everything,
+  ]) {
     const answer = await raft.ask(method, request);
     const { error, executed } = answer.body;
     const isRefusal = [400, 501].includes(answer.status) && executed === 'never' && /^(The|Expected|Each|A) /.test(String(error));

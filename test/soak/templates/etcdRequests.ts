@@ -1,6 +1,6 @@
 // Generates requests to etcd's JSON interface: those that the Raft template supports, and damaged copies of them.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface Generated {
   readonly method: string;
@@ -113,7 +113,7 @@ const damaged = fc
   )
   .map(([{ method, request }, ...change]) => ({ method, request: damage(request, ...change) }));
 
-export function generateRequests(numRuns: number, seed: number): readonly Generated[] {
+export function generateRequests(numRuns: number, seed: number): Promise<readonly Generated[]> {
   const mark = (isDamaged: boolean) => (generated: Omit<Generated, 'isDamaged'>) => ({ ...generated, isDamaged });
-  return fc.sample(fc.oneof(supported.map(mark(false)), damaged.map(mark(true))), { numRuns, seed, unbiased: true });
+  return fc.sample(fc.oneof(supported.map(mark(false)), damaged.map(mark(true))), { numRuns, seed, plugins: [fc.unbiased()] });
 }

@@ -1,6 +1,6 @@
 // Vector clocks: compared with a dense reference implementation, and properties of the partial order.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allClocks, visitClocks } from '../../../src/analysis/clocks/allClocks.ts';
 import { areConcurrent, clockOf, happensBefore, indexClocks, walkClock } from '../../../src/analysis/clocks/clocks.ts';
@@ -34,8 +34,8 @@ describe('vector clocks', () => {
     expect(happensBefore(index, b1, a2)).toBe(true);
   });
 
-  it('property: clockOf, walkClock and allClocks all equal the reference clocks', () => {
-    fc.assert(
+  it('property: clockOf, walkClock and allClocks all equal the reference clocks', async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const { trace, clocks } = execute(execution);
         const index = indexClocks(trace);
@@ -49,8 +49,8 @@ describe('vector clocks', () => {
     );
   });
 
-  it('property: V(a) < V(b) if and only if a happened before b', () => {
-    fc.assert(
+  it('property: V(a) < V(b) if and only if a happened before b', async () => {
+    await fc.assert(
       fc.property(executions, fc.nat(), fc.nat(), (execution, first, second) => {
         const { trace, clocks } = execute(execution);
         const [a, b] = [first % clocks.length, second % clocks.length];
@@ -60,8 +60,8 @@ describe('vector clocks', () => {
     );
   });
 
-  it('property: ShiViz accepts the clocks of random executions', () => {
-    fc.assert(
+  it('property: ShiViz accepts the clocks of random executions', async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         expect(clockProblems(execute(execution).trace)).toEqual([]);
       }),

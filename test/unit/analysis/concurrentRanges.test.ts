@@ -1,6 +1,6 @@
 // The events before, concurrent with and after an event, compared with reference clocks.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { concurrentRanges } from '../../../src/analysis/causes/concurrentRanges.ts';
 import { indexClocks } from '../../../src/analysis/clocks/clocks.ts';
@@ -8,8 +8,8 @@ import { sequenceOfEvent, threadOfEvent } from '../../../src/model/trace/threadE
 import { execute, executions } from './randomExecution.ts';
 
 describe('concurrentRanges', () => {
-  it('property: its counts equal those of comparing all clocks, with and without edge clocks', () => {
-    fc.assert(
+  it('property: its counts equal those of comparing all clocks, with and without edge clocks', async () => {
+    await fc.assert(
       fc.property(executions, fc.nat(), (execution, choice) => {
         const { trace, clocks } = execute(execution);
         const event = choice % clocks.length;
@@ -25,8 +25,8 @@ describe('concurrentRanges', () => {
     );
   });
 
-  it('property: neither edge of the concurrent events cuts off a send from its receive', () => {
-    fc.assert(
+  it('property: neither edge of the concurrent events cuts off a send from its receive', async () => {
+    await fc.assert(
       fc.property(executions, fc.nat(), (execution, choice) => {
         const { trace, clocks } = execute(execution);
         const ranges = concurrentRanges(indexClocks(trace), choice % clocks.length);

@@ -1,6 +1,6 @@
 // The critical path, and what shorter waits would save.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { criticalPath, type PathEnd } from '../../../src/analysis/path/criticalPath.ts';
 import { needsProfile } from '../../../src/analysis/path/needsProfile.ts';
@@ -241,8 +241,8 @@ describe('criticalPath', () => {
     `);
   });
 
-  it('property: its steps are in order, and neither they nor a saving exceed the run, whatever was recorded', () => {
-    fc.assert(
+  it('property: its steps are in order, and neither they nor a saving exceed the run, whatever was recorded', async () => {
+    await fc.assert(
       fc.property(randomRun, ({ threads, sizes }) => {
         const segments = threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 }));
         const trace = replay({ ...testManifest, ended: { atNs: 1e9, code: 0, signal: null } }, segments);

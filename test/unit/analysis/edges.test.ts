@@ -1,13 +1,13 @@
 // The edges of the wait-for graph.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Edges } from '../../../src/analysis/waitGraph/edges.ts';
 
-it('property: edges keep the last list of each node, and reverse it in ascending order', () => {
+it('property: edges keep the last list of each node, and reverse it in ascending order', async () => {
   const nodes = [0, 1, 2, 3, 4];
   const node = fc.constantFrom(...nodes);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(node, fc.array(node, { maxLength: 3 }))), (changes) => {
       const edges = new Edges(nodes.length);
       for (const [from, targets] of changes) edges.set(from, targets);

@@ -1,6 +1,6 @@
 // The search for a consistent cut that violates an invariant.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { checkInvariant, checkInvariants } from '../../../src/analysis/nodes/checkInvariants.ts';
@@ -20,7 +20,7 @@ const handOver: NodeStep[] = [
 ];
 const resultOf = (trace: Trace, invariant = oneLeader) => checkInvariants({ ...trace, invariants: [invariant] })[0];
 
-it('property: the search visits each cut once that brute force with the full clocks finds, the earlier ones first', () => {
+it('property: the search visits each cut once that brute force with the full clocks finds, the earlier ones first', async () => {
   const property = fc.property(arbitrarySteps(3, 40, 8), (steps) => {
     const trace = traceOfThreads(3, steps);
     const [graph, clocks] = [graphOf(trace), indexClocks(trace)];
@@ -41,7 +41,7 @@ it('property: the search visits each cut once that brute force with the full clo
     const latest = visited.map((cut) => Math.max(...cut.map((count, member) => lattice.byMember[member][count - 1]?.point ?? -1)));
     expect(latest).toEqual(latest.toSorted((a, b) => a - b));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 it.each<readonly [string, readonly NodeStep[]]>([

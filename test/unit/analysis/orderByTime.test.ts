@@ -1,6 +1,6 @@
 // Radix sort of events by time, compared with a comparison sort.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexes, orderByTime } from '../../../src/model/columns/orderByTime.ts';
 import { Times } from '../../../src/model/trace/times.ts';
@@ -9,23 +9,23 @@ function compare(times: Float64Array): number[] {
   return [...times.keys()].sort((a, b) => times[a] - times[b] || a - b);
 }
 
-it('property: orderByTime sorts short lists by time, then by index', () => {
+it('property: orderByTime sorts short lists by time, then by index', async () => {
   const times = fc
     .array(
       fc.double({ min: 0, max: 1e12, noNaN: true }).map((t) => (t > 5e11 ? Math.round(t) : t)),
       { maxLength: 50 },
     )
     .map((list) => Float64Array.from(list));
-  fc.assert(
+  await fc.assert(
     fc.property(times, (column) => {
       expect([...orderByTime(Times.of(column), indexes(0, column.length))]).toEqual(compare(column));
     }),
   );
 });
 
-it('property: orderByTime sorts long lists with fractions, ties and wide ranges', () => {
+it('property: orderByTime sorts long lists with fractions, ties and wide ranges', async () => {
   const many = fc.record({ seed: fc.integer({ min: 1, max: 1e6 }), span: fc.constantFrom(10, 5e3, 1e7, 1e10, 1e14), whole: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(many, ({ seed, span, whole }) => {
       let state = seed;
       const column = Float64Array.from({ length: 1_500 }, () => {

@@ -1,6 +1,6 @@
 // Random executions of several threads, with reference vector clocks.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { adjacentEvent, eventAt } from '../../../src/model/trace/threadEvents.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { LiveRun } from '../../support/liveRun.ts';

@@ -1,6 +1,6 @@
 // The summary of a run and the running times that it contains.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Summary, summarize } from '../../../src/analysis/summary/summary.ts';
 import { selfTimes } from '../../../src/analysis/time/selfTime.ts';
@@ -79,8 +79,8 @@ B:               recv(m)
     ]);
   });
 
-  it('property: the running times of functions and of threads have the same sum', () => {
-    fc.assert(
+  it('property: the running times of functions and of threads have the same sum', async () => {
+    await fc.assert(
       fc.property(randomRecords, (random) => {
         const { functions, threads } = summarize(totalsOf(testManifest, [segmentOf({}, (records) => writeRandomRecords(records, random))]));
         const byFunction = functions.reduce((sum, { runningNs }) => sum + runningNs, 0);

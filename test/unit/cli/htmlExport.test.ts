@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { htmlParts } from '../../../src/cli/output/htmlExport.ts';
 
@@ -41,7 +41,7 @@ function* reusingOneBuffer(parts: readonly Uint8Array[]): Generator<Uint8Array> 
 describe('htmlParts', () => {
   it('property: embeds the bytes of the trace and leaves the rest of the page unchanged', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.uint8Array({ maxLength: 50 })), async (parts) => {
+      fc.property(fc.array(fc.uint8Array({ maxLength: 50 })), async (parts) => {
         expect(traceIn(await pageOf(reusingOneBuffer(parts)))).toEqual(Buffer.concat(parts));
       }),
       { numRuns: 50 },

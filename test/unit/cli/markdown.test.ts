@@ -1,6 +1,6 @@
 // The size limit of `check --markdown`, and its handling of untrusted texts.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
@@ -26,9 +26,9 @@ function reportOf(text: string, length: number): CheckReport {
   };
 }
 
-it('stays within 2,000 tokens, shows the first finding, and counts the omitted ones', () => {
+it('stays within 2,000 tokens, shows the first finding, and counts the omitted ones', async () => {
   const texts = fc.oneof(fc.string(), fc.string({ unit: 'binary' }), fc.constantFrom('@', '龘', ' the'));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 50 }), (part, times, count) => {
       const markdown = checkMarkdown(reportOf(part.repeat(times), count), [part.repeat(times)]);
       expect(estimateTokens(`${markdown}\n`)).toBeLessThanOrEqual(2000);

@@ -1,6 +1,6 @@
 // The reduced search has exactly the outcomes of the full one, on programs that are only simulated.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { OrderTree } from '../../../src/explore/orders/orderTree.ts';
 import { byEffort } from '../../support/thorough.ts';

@@ -1,6 +1,6 @@
 // Shrinking keeps exactly the delays that a failure needs.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Run } from '../../../src/explore/run.ts';
 import { delaysOf, Shrinker } from '../../../src/explore/shrink.ts';
@@ -23,7 +23,7 @@ it('finds the needed delays among any number of others, and the threshold of the
   const ids = fc.integer({ min: 3, max: 200 }).map((length) => Array.from({ length }, (_, index) => `site.${index}#0`));
   const cases = ids.chain((all) => fc.tuple(fc.constant(all), fc.subarray(all, { minLength: 1, maxLength: 3 })));
   await fc.assert(
-    fc.asyncProperty(cases, async ([all, needed]) => {
+    fc.property(cases, async ([all, needed]) => {
       const failing = runWith(Object.fromEntries(all.map((id) => [id, 100])), needed);
       const shrinker = new Shrinker(
         failing,

@@ -3,7 +3,7 @@
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { findEntry } from '../../../src/extension/lenses/findEntry.ts';
 import { isRoute, isServer } from '../../../src/extension/lenses/isServer.ts';
@@ -53,8 +53,8 @@ describe('findEntry', () => {
     expect(entryOf("// it's `one\nconst url = 'http://x/*';\nmain();\n")).toBe('main();');
   });
 
-  it('property: returns null or a line number of the file', () => {
-    fc.assert(
+  it('property: returns null or a line number of the file', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('main();', '`', '/*', '*/', "'", '// x', '  ', '\\`', 'await x', 'export {}')), (lines) => {
         const line = findEntry(lines.join('\n'));
         expect(line === null || (line >= 0 && line < lines.length)).toBe(true);

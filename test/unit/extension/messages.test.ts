@@ -1,6 +1,6 @@
 // Validation of messages from a webview, and special numbers in JSON.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isViewMessage } from '../../../src/protocol/editorMessages.ts';
 import { packNumbers, unpackNumbers } from '../../../src/protocol/jsonNumbers.ts';
@@ -34,17 +34,17 @@ describe('isViewMessage', () => {
     expect(isViewMessage(message)).toBe(false);
   });
 
-  it('property: never throws', () => {
-    fc.assert(fc.property(fc.anything(), (message) => void isViewMessage(message)));
+  it('property: never throws', async () => {
+    await fc.assert(fc.property(fc.anything(), (message) => void isViewMessage(message)));
   });
 });
 
 describe('packNumbers and unpackNumbers', () => {
-  it('property: preserve NaN and infinities in nested values', () => {
+  it('property: preserve NaN and infinities in nested values', async () => {
     const value = fc
       .jsonValue()
       .chain((json) => fc.constantFrom(Number.NaN, Infinity, -Infinity, 1).map((odd) => ({ json, list: [odd, { odd }] })));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (sent) => {
         expect(unpackNumbers(JSON.parse(JSON.stringify(packNumbers(sent))))).toEqual(sent);
       }),

@@ -2,7 +2,7 @@
 
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RecordCount } from '../../../src/host/runFolder/countRecords.ts';
 import { listSegments, removeRunFolder } from '../../../src/host/runFolder/runFolder.ts';
@@ -15,8 +15,8 @@ const segments = fc
   .map((list) => list.map((segment, index) => ({ ...segment, pid: 100 + index, startNs: index })));
 
 describe('RecordCount', () => {
-  it('property: counts the records of all complete frames', () => {
-    fc.assert(
+  it('property: counts the records of all complete frames', async () => {
+    await fc.assert(
       fc.property(segments, (list) => {
         const folder = writeRunFolder(list);
         const expected = list.reduce((sum, { frames }) => sum + frames.reduce((own, frame) => own + frame.length, 0), 0);

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -24,8 +24,8 @@ function payloadsOf(run: RecordedRun): number[][] {
 }
 
 describe('packRun', () => {
-  it('property: preserves every complete frame, in the order of threads and frames', () => {
-    fc.assert(
+  it('property: preserves every complete frame, in the order of threads and frames', async () => {
+    await fc.assert(
       fc.property(recorded, (segments) => {
         const folder = writeRunFolder(segments);
         const begun = segments.filter(({ frames }) => frames.length > 0);

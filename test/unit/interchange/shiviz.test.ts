@@ -1,7 +1,7 @@
 // The import and export of logs with vector clocks.
 
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareTraces } from '../../../src/analysis/diff/compareTraces.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
@@ -100,12 +100,12 @@ describe('the import of a ShiViz log', () => {
     expect(() => imported(`(?<host>(a+)+)(?<clock>b)(?<event>c)\n\n${'a'.repeat(60)}`, {}, 30)).toThrow(/simpler --parser/);
   });
 
-  it('exports the events and clocks that it has read, in any order of lines', () => {
+  it('exports the events and clocks that it has read, in any order of lines', async () => {
     const property = fc.property(executions, (lines) => {
       const exported = [...exportShiviz(imported(lines.toReversed().join('')), everything)].join('');
       expect(clocksIn(exported)).toEqual(clocksIn(lines.join('')));
     });
-    fc.assert(property, { numRuns: byEffort(25, 500) });
+    await fc.assert(property, { numRuns: byEffort(25, 500) });
   });
 
   it('renumbers the clocks of a time range, so that they are valid again', () => {

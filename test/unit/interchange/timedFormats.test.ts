@@ -1,7 +1,7 @@
 // The import and export of Chrome JSON and OTLP.
 
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { batchesOf, exportChrome, exportOtlp, exportShiviz } from '../../../src/cli/formats/bundle.ts';
 import { ImportError } from '../../../src/interchange/import/importError.ts';
@@ -108,7 +108,7 @@ describe('all formats', () => {
     'OTLP as protobuf': (trace) => Buffer.concat([...batchesOf(trace, everything)].map((batch) => encodeRequest(batch.request))),
   };
 
-  it.each(Object.keys(exporters))('keep each message in a round trip through %s', (format) => {
+  it.each(Object.keys(exporters))('keep each message in a round trip through %s', async (format) => {
     const property = fc.property(flows, (all) => {
       const events = all.flatMap(({ from, to, at, takes, name }, id) => [
         { ph: 's', pid: from, ts: at, name, id },
@@ -117,10 +117,10 @@ describe('all formats', () => {
       const again = imported(exporters[format]!(imported(JSON.stringify(events))));
       expect(arrowsOf(again)).toEqual(all.map(({ from, to, name }) => `process ${from} → process ${to}: ${name}`).sort());
     });
-    fc.assert(property, { numRuns: byEffort(10, 200) });
+    await fc.assert(property, { numRuns: byEffort(10, 200) });
   });
 
-  it('give a readable trace or an import error for a damaged file', () => {
+  it('give a readable trace or an import error for a damaged file', async () => {
     const samples = [chrome, lines, protobuf, [...exportShiviz(imported(lines), everything)].join('')].map((each) => Buffer.from(each));
     const edits = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(...Buffer.from('0129-e.[]{}",\n')))), { maxLength: 3 });
     const property = fc.property(fc.constantFrom(...samples), edits, fc.option(fc.nat(900), { freq: 2 }), (sample, changes, end) => {
@@ -135,6 +135,6 @@ describe('all formats', () => {
       expect(trace.header.hasUnreadRecords).toBe(false);
       expect(arrowsOf(trace).join()).not.toContain('undefined');
     });
-    fc.assert(property, { numRuns: byEffort(60, 3000) });
+    await fc.assert(property, { numRuns: byEffort(60, 3000) });
   });
 });

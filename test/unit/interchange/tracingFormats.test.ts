@@ -1,6 +1,6 @@
 // The import of the JSON of Jaeger and Zipkin, and the refusal of other JSON.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ImportError } from '../../../src/interchange/import/importError.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
@@ -104,7 +104,7 @@ describe('the import of Jaeger and Zipkin', () => {
     expect(() => imported(content)).toThrow(error);
   });
 
-  it('gives a readable trace or an import error for a damaged file', () => {
+  it('gives a readable trace or an import error for a damaged file', async () => {
     const edits = fc.array(fc.tuple(fc.nat(), fc.constantFrom(...Buffer.from('0129-e.[]{}",\n'))), { maxLength: 3 });
     const property = fc.property(fc.constantFrom(jaeger, zipkin), edits, (sample, changes) => {
       const bytes = Buffer.from(sample);
@@ -117,7 +117,7 @@ describe('the import of Jaeger and Zipkin', () => {
       }
       expect(trace.header.hasUnreadRecords).toBe(false);
     });
-    fc.assert(property, { numRuns: byEffort(100, 200) });
+    await fc.assert(property, { numRuns: byEffort(100, 200) });
   });
 });
 

@@ -1,6 +1,6 @@
 // What the rows of functions show is true: running, calling, waiting and concurrency.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Concurrency } from '../../../src/layout/calls/concurrency.ts';
 import { StepPyramid } from '../../../src/layout/counters/stepPyramid.ts';
@@ -53,7 +53,7 @@ function isCovered({ originNs, request }: Tile, truth: ByRow, row: number, from:
 }
 
 describe('rows of functions', () => {
-  it('property: a tile never shows time that no event has', () => {
+  it('property: a tile never shows time that no event has', async () => {
     const running = recorded('slices', (slice) => slices.task[slice]);
     const truths = {
       slices: running,
@@ -81,7 +81,7 @@ describe('rows of functions', () => {
       for (const { row, from, count } of tile.charts)
         expect(count.filter((value, i) => value > 0 && !isCovered(tile, truths.waits, row, from[i], from[i + 1]))).toHaveLength(0);
     };
-    fc.assert(fc.property(fc.nat(100), fc.nat(12), check), { numRuns: 50, examples: [[0, 0]] });
+    await fc.assert(fc.property(fc.nat(100), fc.nat(12), check), { numRuns: 50, examples: [[0, 0]] });
   });
 
   it('a wait that never ends is drawn only until its thread exits', () => {
@@ -100,9 +100,9 @@ describe('rows of functions', () => {
     expect([...tile.waits.to]).toEqual([short.trace.threads[1].endNs]);
   });
 
-  it('property: concurrency is exact while intervals are added in any order and end later', () => {
+  it('property: concurrency is exact while intervals are added in any order and end later', async () => {
     const interval = fc.record({ start: fc.nat(99), length: fc.nat(30), addedIn: fc.nat(3), endedIn: fc.nat(4) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(interval, { maxLength: 400, size: 'max' }), fc.nat(99), fc.integer({ min: 1, max: 99 }), (all, from, width) => {
         const concurrency = new Concurrency();
         for (let round = 0; round < 4; round++) {

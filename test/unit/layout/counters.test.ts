@@ -1,6 +1,6 @@
 // Counters on rows and in tiles: they match the samples at every zoom level.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
@@ -87,8 +87,8 @@ describe('counter rows', () => {
     expect([layout.rows[row].facts, drawn.join(' ')]).toEqual(['≥ 2.00 ms', '0–10 10–20 20–30 70–90 90–100']);
   });
 
-  it('property: the area of a counter equals the sum of its samples at every zoom level', () => {
-    fc.assert(
+  it('property: the area of a counter equals the sum of its samples at every zoom level', async () => {
+    await fc.assert(
       fc.property(parts, parts, fc.integer({ min: 1, max: 900 }), (running, runnable, pixels) => {
         const { index, layout, rowOf } = sampled(running, runnable);
         const row = rowOf('CPU · main thread');
@@ -111,8 +111,8 @@ describe('counter rows', () => {
     );
   });
 
-  it('property: the areas of a counter stay inside its row and do not overlap', () => {
-    fc.assert(
+  it('property: the areas of a counter stay inside its row and do not overlap', async () => {
+    await fc.assert(
       fc.property(parts, parts, fc.integer({ min: 1, max: 300 }), (running, runnable, pixels) => {
         const { index, layout } = sampled(running, runnable, running);
         const span = running.length * ms;

@@ -1,6 +1,6 @@
 // The space-time diagram: its order, its cuts, its positions and its folds.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { pastOf } from '../../../src/analysis/nodes/cuts.ts';
@@ -47,7 +47,7 @@ it('opens at the mark that the program has declared', () => {
 });
 
 describe('properties', () => {
-  it('the readable clocks order the drawn events exactly as the full ones do, also through hidden messages', () => {
+  it('the readable clocks order the drawn events exactly as the full ones do, also through hidden messages', async () => {
     const property = fc.property(arbitrarySteps(4, 60), toggled, (steps, names) => {
       const trace = traceOfThreads(4, steps);
       const [graph, full] = [graphOf(trace), indexClocks(trace)];
@@ -66,10 +66,10 @@ describe('properties', () => {
         expect([counts.after, counts.before + counts.concurrent + counts.after]).toEqual([after.length, points.length - 1]);
       }
     });
-    fc.assert(property, { numRuns: byEffort(30, 60) });
+    await fc.assert(property, { numRuns: byEffort(30, 60) });
   });
 
-  it('every cut is consistent: it has the send of each of its receives', () => {
+  it('every cut is consistent: it has the send of each of its receives', async () => {
     const property = fc.property(arbitrarySteps(4, 80), fc.array(fc.nat(), { minLength: 1, maxLength: 3 }), (steps, picks) => {
       const graph = graphOf(traceOfThreads(4, steps));
       const { count, node } = graph.points;
@@ -81,19 +81,19 @@ describe('properties', () => {
       const { send, receive } = graph.messages;
       expect([...receive.keys()].filter((at) => receive[at] >= 0 && isIn(receive[at]) && !isIn(send[at]))).toEqual([]);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  it('no arrow points backwards, even if the clocks of the threads differ', () => {
+  it('no arrow points backwards, even if the clocks of the threads differ', async () => {
     const skews = fc.array(fc.nat(20_000), { minLength: 4, maxLength: 4 });
     const property = fc.property(arbitrarySteps(4, 120), skews, toggled, fc.constantFrom(...diagramAxes), (steps, skew, names, axis) => {
       const { arrows } = whole(arrange(graphOf(traceOfThreads(4, steps, skew)), { ...defaultDiagramOptions, axis, toggled: names }));
       expect(arrows.filter(({ fromX, toX }) => (axis === 'logical' ? toX <= fromX : toX < fromX))).toEqual([]);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  it('folding hides no change of a band, and each message is drawn or counted', () => {
+  it('folding hides no change of a band, and each message is drawn or counted', async () => {
     let folds = 0;
     const states = fc.array(fc.tuple(fc.nat(900), fc.nat(2), fc.constantFrom('a', 'b', 'c')), { maxLength: 8 });
     const property = fc.property(arbitrarySteps(3, 900, 0), states, (messages, changes) => {
@@ -113,7 +113,7 @@ describe('properties', () => {
       expect(counted + folded.arrows.filter(({ fromX }) => isOutside(fromX)).length).toBe(open.arrows.length);
       folds += folded.folds.length;
     });
-    fc.assert(property, { numRuns: byEffort(20, 40) });
+    await fc.assert(property, { numRuns: byEffort(20, 40) });
     expect(folds).toBeGreaterThan(10);
   });
 });

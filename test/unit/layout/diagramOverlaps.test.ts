@@ -1,6 +1,6 @@
 // What a diagram must not hide or suggest: overlaps of states, relays of messages, and changes of color.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { arrange } from '../../../src/layout/diagram/arrange.ts';
@@ -19,7 +19,7 @@ const statesOf = (nodes: number, steps: readonly NodeStep[]) =>
     .bands.flat()
     .filter(({ text }) => text !== '');
 
-it('two states overlap in logical time exactly if they did in real time', () => {
+it('two states overlap in logical time exactly if they did in real time', async () => {
   const property = fc.property(arbitrarySteps(4, 80, 6), (steps) => {
     const bands = statesOf(4, steps);
     const wrong = bands.flatMap((a) =>
@@ -30,10 +30,10 @@ it('two states overlap in logical time exactly if they did in real time', () => 
     );
     expect(wrong).toEqual([]);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-it('no arrow touches an event of a third node', () => {
+it('no arrow touches an event of a third node', async () => {
   const property = fc.property(arbitrarySteps(5, 100), fc.integer({ min: minRowHeight, max: 110 }), (steps, rowHeight) => {
     const arrangement = arranged(5, steps);
     const { diagram, fromX, toX } = arrangement;
@@ -50,7 +50,7 @@ it('no arrow touches an event of a third node', () => {
     });
     expect(touched).toEqual([]);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 it('a bend moves along when the view is panned, and is found again only at another zoom', () => {
@@ -68,12 +68,14 @@ it('a bend moves along when the view is panned, and is found again only at anoth
   expect(xsIn(0, 20)).toEqual([50, 61, 61, 50]);
 });
 
-it('a state has its own color, however long it lasts and whenever it comes', () => {
+it('a state has its own color, however long it lasts and whenever it comes', async () => {
   const change = (node: number, role: string): NodeStep => ({ kind: 'state', node, state: { role } });
   const start = [0, 1, 2].map((node) => change(node, 'released'));
   const later = [0, 1, 2].flatMap((node) => ['wanted', 'held', 'released'].map((role) => change(node, role)));
   const huesIn = (steps) => Object.fromEntries(statesOf(3, [...start, ...steps]).map(({ text, hue }) => [text, hue]));
   const hues = huesIn(later);
   expect([hues.released, new Set(Object.values(hues)).size]).toEqual([grayHue, 3]);
-  fc.assert(fc.property(fc.shuffledSubarray(later, { minLength: later.length }), (steps) => void expect(huesIn(steps)).toEqual(hues)));
+  await fc.assert(
+    fc.property(fc.shuffledSubarray(later, { minLength: later.length }), (steps) => void expect(huesIn(steps)).toEqual(hues)),
+  );
 });

@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pastOf } from '../../../src/analysis/nodes/cuts.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
@@ -46,11 +46,11 @@ describe('the clocks equal those that the textbook rule gives for the drawn dots
     expect([wrong, [...kinds].sort()]).toEqual([[], ['connect', 'end', 'indirect', 'start']]);
   });
 
-  it('in random runs with hidden messages', () => {
+  it('in random runs with hidden messages', async () => {
     const property = fc.property(arbitrarySteps(4, 60), fc.subarray(['ping', 'pong', '']), (steps, toggled) => {
       expect(wrongClocks(arranged(traceOfThreads(4, steps), { toggled }))).toEqual([]);
     });
-    fc.assert(property, { numRuns: byEffort(30, 300) });
+    await fc.assert(property, { numRuns: byEffort(30, 300) });
   });
 });
 

@@ -1,6 +1,6 @@
 // The fair division of a total among groups.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fairLimit } from '../../../src/layout/fairLimit.ts';
 
@@ -10,8 +10,8 @@ describe('fairLimit', () => {
     expect(fairLimit([50, 10, 50], 110)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('property: never exceeds the total, and leaves over less than one item per group', () => {
-    fc.assert(
+  it('property: never exceeds the total, and leaves over less than one item per group', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(500), { minLength: 1 }), fc.nat(2_000), (sizes, total) => {
         const limit = fairLimit(sizes, total);
         const kept = sizes.reduce((sum, size) => sum + Math.min(size, limit), 0);

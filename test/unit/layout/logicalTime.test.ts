@@ -1,6 +1,6 @@
 // Laws of the axis of logical time, and the folding of repetitions.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { foldTime } from '../../../src/layout/folds.ts';
 import { findRepetitions } from '../../../src/layout/steps/findRepetitions.ts';
@@ -11,8 +11,8 @@ const need = fc
   .record({ fromNs: fc.nat(1e9), ns: fc.integer({ min: 1, max: 1e9 }), width: fc.nat(300) })
   .map(({ fromNs, ns, width }) => ({ fromNs, toNs: fromNs + ns, width }));
 
-it('each interval gets its width, two overlap exactly if they did in real time, and the folds give the same positions', () => {
-  fc.assert(
+it('each interval gets its width, two overlap exactly if they did in real time, and the folds give the same positions', async () => {
+  await fc.assert(
     fc.property(fc.array(need), (needs) => {
       const { xOf, folds } = createLogicalAxis(needs);
       for (const { fromNs, toNs, width } of needs) {

@@ -1,6 +1,6 @@
 // Aggregation of the steps of a counter over a time range.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { StepPyramid } from '../../../src/layout/counters/stepPyramid.ts';
 
@@ -33,8 +33,8 @@ function walk({ fromNs, value, endNs }: StepPyramid, from: number, to: number): 
 }
 
 describe('StepPyramid', () => {
-  it('property: returns the minimum, the maximum and the mean of any time range', () => {
-    fc.assert(
+  it('property: returns the minimum, the maximum and the mean of any time range', async () => {
+    await fc.assert(
       fc.property(steps, fc.integer({ min: -50, max: 8000 }), fc.integer({ min: 0, max: 8000 }), (pyramid, from, length) => {
         const range = pyramid.range(from, from + length);
         const { low, high, sum, length: known } = walk(pyramid, from, from + length);
@@ -49,8 +49,8 @@ describe('StepPyramid', () => {
     );
   });
 
-  it('property: finds the step at a time', () => {
-    fc.assert(
+  it('property: finds the step at a time', async () => {
+    await fc.assert(
       fc.property(steps, fc.integer({ min: -50, max: 8000 }), (pyramid, at) => {
         expect(pyramid.stepAt(at)).toBe(pyramid.fromNs.findLastIndex((from) => from <= at));
       }),

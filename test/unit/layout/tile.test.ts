@@ -1,6 +1,6 @@
 // Tiles of the timeline, and the hit test on their contents.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Tile, TileRequest } from '../../../src/layout/geometry.ts';
 import { hitTest } from '../../../src/layout/hitTest.ts';
@@ -48,8 +48,8 @@ const someRequest = fc
   .map(({ part, zoom }) => requestOf(part * duration * (1 - 10 ** -zoom), duration * 10 ** -zoom));
 
 describe('layoutTile', () => {
-  it('property: draws every slice that is at least a pixel wide on the row of its task', () => {
-    fc.assert(
+  it('property: draws every slice that is at least a pixel wide on the row of its task', async () => {
+    await fc.assert(
       fc.property(someRequest, (request) => {
         const tile = layoutTile(index, expandedLayout, request);
         const drawn = new Set(Array.from(tile.slices.slice, (slice, i) => `${slice} ${tile.slices.row[i]}`));

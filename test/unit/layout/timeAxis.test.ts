@@ -1,6 +1,6 @@
 // Ticks of the time axis, at round times, with distinct labels.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { timeAxis } from '../../../src/layout/timeAxis.ts';
 
@@ -19,13 +19,13 @@ describe('timeAxis', () => {
   it('labels ticks in hours and minutes', () => {
     expect(labels(3_600e9, 3_720e9, 2)).toEqual(['1 h', '1 h 1 min', '1 h 2 min']);
   });
-  it('property: ticks are evenly spaced, inside the time range and distinct, and their number is limited', () => {
+  it('property: ticks are evenly spaced, inside the time range and distinct, and their number is limited', async () => {
     const window = fc.record({
       from: fc.double({ min: 0, max: 1e15, noNaN: true }).map((ns) => Math.round(ns * 8) / 8),
       logSpan: fc.double({ min: 0, max: 15, noNaN: true }),
       most: fc.integer({ min: 1, max: 40 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(window, ({ from, logSpan, most }) => {
         const to = from + 10 ** logSpan;
         const { stepNs, ticks } = timeAxis(from, to, most);

@@ -1,6 +1,6 @@
 // The index of a live trace, compared with an index that is built from the whole trace.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { blocksOf } from '../../../src/analysis/blocks/blocks.ts';
 import { maxGroupRows } from '../../../src/layout/calls/taskPacking.ts';
@@ -14,21 +14,24 @@ import { recordedBytes, site, testManifest } from '../../support/recordStream.ts
 import { syntheticTrace } from '../../support/syntheticTrace.ts';
 import { byEffort } from '../../support/thorough.ts';
 
-it.each(['full', 'watch'] as const)('property: an index that has grown equals a new one after every update, at the %s level', (level) => {
-  fc.assert(
-    fc.property(randomRun, ({ threads, sizes, turns }) => {
-      const run = new LiveRun({ ...testManifest, level });
-      const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
-      for (const [at, turn] of turns.entries()) {
-        run.push(turn, rest[turn].splice(0, 1));
-        // Sometimes several frames arrive in one update.
-        if (at % 4 === 3) continue;
-        expect(compareLiveIndex(run.grow(at % 3 === 1))).toEqual([]);
-      }
-    }),
-    { numRuns: byEffort(8, 20) },
-  );
-});
+it.each(['full', 'watch'] as const)(
+  'property: an index that has grown equals a new one after every update, at the %s level',
+  async (level) => {
+    await fc.assert(
+      fc.property(randomRun, ({ threads, sizes, turns }) => {
+        const run = new LiveRun({ ...testManifest, level });
+        const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
+        for (const [at, turn] of turns.entries()) {
+          run.push(turn, rest[turn].splice(0, 1));
+          // Sometimes several frames arrive in one update.
+          if (at % 4 === 3) continue;
+          expect(compareLiveIndex(run.grow(at % 3 === 1))).toEqual([]);
+        }
+      }),
+      { numRuns: byEffort(8, 20) },
+    );
+  },
+);
 
 /** Updates the index after each part of the records of a thread, and returns all differences. */
 function problemsOf(...parts: readonly ((records: RecordWriter) => void)[]): readonly string[] {
@@ -176,10 +179,10 @@ describe('TraceIndex, for late records', () => {
   });
 });
 
-it('property: a large group that grows shows each slice on the row of its task, where no other task overlaps it @variant', () => {
+it('property: a large group that grows shows each slice on the row of its task, where no other task overlaps it @variant', async () => {
   // Each step starts a timer, runs it or not, and may run one of the last ones again.
   const step = fc.record({ runs: fc.boolean(), again: fc.option(fc.nat(3), { freq: 2 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const all = [...Array.from({ length: 300 }, () => ({ runs: true, again: null })), ...steps];
       const run = new LiveRun(testManifest);

@@ -1,6 +1,6 @@
 // TrackBuilder, compared with a track that is built in one step.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Intervals } from '../../../src/layout/tracks/track.ts';
 import { TrackBuilder } from '../../../src/layout/tracks/trackBuilder.ts';
@@ -11,8 +11,8 @@ const steps = fc.array(
   { maxLength: 8 },
 );
 
-it('property: TrackBuilder equals a track built in one step, after any sequence of changes', () => {
-  fc.assert(
+it('property: TrackBuilder equals a track built in one step, after any sequence of changes', async () => {
+  await fc.assert(
     fc.property(steps, (sequence) => {
       const start: number[] = [];
       const end: number[] = [];

@@ -1,6 +1,6 @@
 // Level of detail of a track: wide intervals are visited one by one, narrow ones are merged into strips.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Intervals, type Track, weightUntil } from '../../../src/layout/tracks/track.ts';
 import { walkTrack } from '../../../src/layout/tracks/walkTrack.ts';
@@ -81,16 +81,16 @@ describe('walkTrack', () => {
       ]).items,
     ).toEqual(Uint32Array.of(0, 2));
   });
-  it('property: visits every wide interval that overlaps the time range', () => {
-    fc.assert(
+  it('property: visits every wide interval that overlaps the time range', async () => {
+    await fc.assert(
       fc.property(someTrack, someWindow, (pairs, { from, span, step }) => {
         const expected = pairs.flatMap(([start, end], item) => (end - start >= step && end >= from && start <= from + span ? [item] : []));
         expect(walk(trackOf(pairs), from, from + span, step).wide.map(({ item }) => item)).toEqual(expected);
       }),
     );
   });
-  it('property: strips contain every narrow interval once and preserve their total weight', () => {
-    fc.assert(
+  it('property: strips contain every narrow interval once and preserve their total weight', async () => {
+    await fc.assert(
       fc.property(someTrack, fc.constantFrom(0.5, 1, 7, 64, 1_000, 50_000), (pairs, step) => {
         const narrow = pairs.filter(([start, end]) => end - start < step);
         const { merged } = walk(trackOf(pairs), 0, 1e6, step);
@@ -99,8 +99,8 @@ describe('walkTrack', () => {
       }),
     );
   });
-  it('property: every narrow interval is inside one strip, and strips do not overlap', () => {
-    fc.assert(
+  it('property: every narrow interval is inside one strip, and strips do not overlap', async () => {
+    await fc.assert(
       fc.property(someTrack, someWindow, (pairs, { from, span, step }) => {
         const { wide, merged } = walk(trackOf(pairs), from, from + span, step);
         for (const [start, end] of pairs) {
@@ -116,8 +116,8 @@ describe('walkTrack', () => {
       }),
     );
   });
-  it('property: panning keeps the grouping of visible intervals', () => {
-    fc.assert(
+  it('property: panning keeps the grouping of visible intervals', async () => {
+    await fc.assert(
       fc.property(someTrack, fc.integer({ min: 0, max: 5_000 }), (pairs, shift) => {
         const step = 64;
         const track = trackOf(pairs);
@@ -129,8 +129,8 @@ describe('walkTrack', () => {
 });
 
 describe('weightUntil', () => {
-  it('property: equals the total length of the intervals before a time', () => {
-    fc.assert(
+  it('property: equals the total length of the intervals before a time', async () => {
+    await fc.assert(
       fc.property(someTrack, fc.integer({ min: 0, max: 30_000 }), (pairs, at) => {
         const expected = pairs.reduce((sum, [start, end]) => sum + Math.max(0, Math.min(end, at) - start), 0);
         expect(weightUntil(trackOf(pairs), at)).toBe(expected);

@@ -1,6 +1,6 @@
 // What a trace keeps of a command that is not Node.js.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { outlineCommand } from '../../../src/model/texts/commandOutline.ts';
 
@@ -64,14 +64,14 @@ describe('outlineCommand', () => {
     expect(outlineCommand([...shell, line])).toEqual([...shell, outline]);
   });
 
-  it('property: keeps no part of a quoted value, and does not change an outline', () => {
+  it('property: keeps no part of a quoted value, and does not change an outline', async () => {
     const value = fc.array(fc.constantFrom('zz', ' ', ';', '&', '|', '\n', '=', '>', '#', '(', '\\', '^', '-', "'"), { maxLength: 8 });
     const property = fc.property(fc.constantFrom(sh, cmd, pwsh), value, (shell, parts) => {
       const outline = outlineCommand([...shell, `a -p "1${parts.join('')}1" && b`]);
       expect(outline.at(-1)).not.toContain('zz');
       expect(outlineCommand(outline)).toEqual(outline);
     });
-    fc.assert(property, { numRuns: 500 });
+    await fc.assert(property, { numRuns: 500 });
   });
 
   it.each(['a', '$', '"a"', '${a}', ' '])('ends for a long line of %j that it does not understand', (part) => {

@@ -1,7 +1,7 @@
 // The trace file format: writing, reading and detecting damage.
 
 import { crc32 as zlibCrc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TraceFormatError } from '../../../src/model/errors.ts';
 import { sourceOfBytes } from '../../../src/model/stored/byteSource.ts';
@@ -56,8 +56,8 @@ function codeOf(bytes: Uint8Array): string {
 }
 
 describe('crc32', () => {
-  it('property: equals the checksum of zlib, also when computed in two parts', () => {
-    fc.assert(
+  it('property: equals the checksum of zlib, also when computed in two parts', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 99 }), fc.uint8Array({ maxLength: 99 }), (head, tail) => {
         expect(crc32(head)).toBe(zlibCrc32(head));
         expect(crc32(tail, crc32(head))).toBe(zlibCrc32(Buffer.concat([head, tail])));
@@ -67,16 +67,16 @@ describe('crc32', () => {
 });
 
 describe('encodeContainer and decodeContainer', () => {
-  it('property: preserve all chunks', () => {
-    fc.assert(
+  it('property: preserve all chunks', async () => {
+    await fc.assert(
       fc.property(frames, (chunks) => {
         expect(decode(encodeContainer([...chunks, end]))).toEqual({ version: formatVersion, chunks: [...chunks, end], damage: null });
       }),
     );
   });
 
-  it('property: read a truncated file up to the last complete chunk', () => {
-    fc.assert(
+  it('property: read a truncated file up to the last complete chunk', async () => {
+    await fc.assert(
       fc.property(frames, (chunks) => {
         const all = [...chunks, end];
         const file = encodeContainer(all);

@@ -1,6 +1,6 @@
 // Dividing a long run into time ranges, and selecting the sections of a range.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { countRecords, type RecordedRun, type RecordedThread } from '../../../src/model/stored/recordedRun.ts';
 import type { Frame } from '../../../src/model/stored/segment.ts';
@@ -42,10 +42,10 @@ describe('divideRun', () => {
     ]);
   });
 
-  it('property: the excerpts of consecutive ranges contain every section, and exceed the limit only by sections that span a range', () => {
+  it('property: the excerpts of consecutive ranges contain every section, and exceed the limit only by sections that span a range', async () => {
     const starts = fc.uniqueArray(fc.nat(99), { minLength: 1, maxLength: 12 }).map((list) => list.toSorted((a, b) => a - b));
     const thread = fc.tuple(starts, fc.boolean()).map(([list, isClosed]) => threadOf(list, isClosed ? list.at(-1)! + 1 : undefined));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(thread, { minLength: 1, maxLength: 5 }), fc.integer({ min: 10, max: 100 }), (threads, maxRecords) => {
         const run = runOf(threads);
         const ranges = divideRun(run, maxRecords);

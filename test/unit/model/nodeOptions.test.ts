@@ -1,6 +1,6 @@
 // Adding the preload script to NODE_OPTIONS and removing it again.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withoutPreload, withPreload } from '../../../src/model/contract/nodeOptions.ts';
 
@@ -8,8 +8,8 @@ const word = fc.stringMatching(/^--[a-z]{1,8}(=[a-z0-9"\\ ]{1,5}[a-z])?$/);
 const path = fc.stringMatching(/^\/[a-z "\\$]{0,12}[a-z]\.cjs$/);
 
 describe('withPreload and withoutPreload', () => {
-  it('property: restore the original options', () => {
-    fc.assert(
+  it('property: restore the original options', async () => {
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 1 }), path, (words, preload) => {
         const options = words.join(' ');
         expect(withoutPreload(withPreload(options, preload), preload)).toBe(options);

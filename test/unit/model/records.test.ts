@@ -1,6 +1,6 @@
 // Wire format of records: writing and reading every kind of record at random.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TraceFormatError } from '../../../src/model/errors.ts';
 import { cleanText } from '../../../src/model/texts/cleanText.ts';
@@ -161,8 +161,8 @@ const combinedRecords = fc.array(
 );
 
 describe('RecordWriter, for combined records', () => {
-  it('property: writes and counts them so that they are read as the original records', () => {
-    fc.assert(
+  it('property: writes and counts them so that they are read as the original records', async () => {
+    await fc.assert(
       fc.property(combinedRecords, (steps) => {
         const writer = new RecordWriter(1 << 16);
         const expected = recordLog();
@@ -191,14 +191,14 @@ describe('the table of records', () => {
     expect([...new Set(Object.values(op))]).toEqual(Object.values(op));
   });
 
-  it('has the fields that the writer writes', () => {
-    fc.assert(fc.property(streams, (calls) => decodeRecords(writeAll(calls)).length === calls.length));
+  it('has the fields that the writer writes', async () => {
+    await fc.assert(fc.property(streams, (calls) => decodeRecords(writeAll(calls)).length === calls.length));
   });
 });
 
 describe('RecordWriter and RecordReader', () => {
-  it('property: preserve all records', () => {
-    fc.assert(
+  it('property: preserve all records', async () => {
+    await fc.assert(
       fc.property(streams, (calls) => {
         const { lines, records } = recordLog();
         new RecordReader().read(writeAll(calls), records);
@@ -208,8 +208,8 @@ describe('RecordWriter and RecordReader', () => {
     );
   });
 
-  it('property: read the same records when the bytes arrive in parts', () => {
-    fc.assert(
+  it('property: read the same records when the bytes arrive in parts', async () => {
+    await fc.assert(
       fc.property(streams, fc.array(fc.nat(200)), (calls, steps) => {
         const { lines, records } = recordLog();
         const bytes = writeAll(calls);
@@ -222,8 +222,8 @@ describe('RecordWriter and RecordReader', () => {
     );
   });
 
-  it('property: write the same bytes when the records are copied', () => {
-    fc.assert(
+  it('property: write the same bytes when the records are copied', async () => {
+    await fc.assert(
       fc.property(streams, (calls) => {
         const bytes = writeAll(calls);
         const copy = new RecordWriter(1 << 20);
@@ -233,8 +233,8 @@ describe('RecordWriter and RecordReader', () => {
     );
   });
 
-  it('property: read a truncated stream up to its last complete record', () => {
-    fc.assert(
+  it('property: read a truncated stream up to its last complete record', async () => {
+    await fc.assert(
       fc.property(streams, fc.nat(), (calls, at) => {
         const bytes = writeAll(calls);
         const cut = bytes.subarray(0, bytes.length === 0 ? 0 : at % bytes.length);

@@ -1,7 +1,7 @@
 // Masking of secrets in command lines, names and URLs.
 
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { learnSecrets, maskCommand, maskMessage, maskSecrets, maskStart, maskText } from '../../../src/model/texts/secrets.ts';
 
@@ -98,7 +98,7 @@ describe('maskCommand', () => {
     expect(maskCommand(command)).toEqual(command);
   });
 
-  it('property: does not change a masked command', () => {
+  it('property: does not change a masked command', async () => {
     const word = fc.constantFrom(
       '--password',
       '--key=',
@@ -118,7 +118,7 @@ describe('maskCommand', () => {
       '&',
       '\\',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(
           fc.array(word, { maxLength: 8 }).map((parts) => parts.join('')),

@@ -1,6 +1,6 @@
 // Segment files: their header, and frames that are complete, incomplete or still open.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   checkSegmentHeader,
@@ -29,8 +29,8 @@ const frames = fc.array(fc.record({ records: fc.nat(2 ** 31 - 1), payload: fc.ui
 });
 
 describe('readFrames', () => {
-  it('property: reads all frames when the bytes arrive in two parts', () => {
-    fc.assert(
+  it('property: reads all frames when the bytes arrive in two parts', async () => {
+    await fc.assert(
       fc.property(frames, fc.nat(), (written, cut) => {
         const bytes = joined(written.map(frameOf));
         const at = bytes.length === 0 ? 0 : cut % (bytes.length + 1);

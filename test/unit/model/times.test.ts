@@ -1,6 +1,6 @@
 // A packed column of times, which preserves every value exactly.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Times } from '../../../src/model/trace/times.ts';
 
@@ -8,12 +8,12 @@ const near = fc.integer({ min: 0, max: 5_000 });
 const far = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const odd = fc.constantFrom(Number.NaN, 0, 0.5, -1, 0xfffe, 0xffff, 0x1_0000, 0xffff_fffe, 0xffff_ffff, 0x1_0000_0000, Infinity);
 
-it('property: Times preserves every time exactly', () => {
+it('property: Times preserves every time exactly', async () => {
   const columns = fc.oneof(
     fc.array(near, { maxLength: 200 }),
     fc.array(fc.oneof({ weight: 60, arbitrary: near }, { weight: 1, arbitrary: far }, { weight: 2, arbitrary: odd }), { maxLength: 400 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(columns, (values) => {
       const times = Times.of(Float64Array.from(values));
       expect([...times.toArray()]).toEqual(values);

@@ -1,11 +1,11 @@
 // Mapping ids to rows in a stream with gaps, compared with a full table.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { IdToRow } from '../../../src/replay/thread/idToRow.ts';
 
-it('property: IdToRow returns the row of every id, for any gaps', () => {
-  fc.assert(
+it('property: IdToRow returns the row of every id, for any gaps', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.record({ given: fc.nat(5), skipped: fc.nat(5) })), (steps) => {
       const numbering = new IdToRow();
       const rows: number[] = [0];
@@ -25,9 +25,9 @@ it('property: IdToRow returns the row of every id, for any gaps', () => {
   );
 });
 
-it('property: IdToRow returns the new rows of the kept ids after other rows were removed, for any gaps', () => {
+it('property: IdToRow returns the new rows of the kept ids after other rows were removed, for any gaps', async () => {
   const step = fc.record({ given: fc.nat(5), skipped: fc.nat(3), kept: fc.array(fc.boolean(), { minLength: 1 }), removes: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step), (steps) => {
       const removed = -7;
       const numbering = new IdToRow();

@@ -1,6 +1,6 @@
 // The time in which a debugger holds a thread.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { selfTimes, waitLength } from '../../../src/analysis/time/selfTime.ts';
@@ -164,8 +164,8 @@ it('a later stop is found by the clock of the program, also after the end of its
   expect(found).toEqual([{ kind: 'task', index: 1 }, { kind: 'slice', index: trace.tasks.lastSlice[1] }, null]);
 });
 
-it('property: no time of a trace is later than its end by the same clock', () => {
-  fc.assert(
+it('property: no time of a trace is later than its end by the same clock', async () => {
+  await fc.assert(
     fc.property(randomRun, ({ threads, sizes }) => {
       const segments = threads.map((random, thread) => ({ frames: framesOf(headers[thread], random, sizes), cutBytes: 0 }));
       const { header, tasks, slices, waits, events, spans } = replay(testManifest, segments);

@@ -1,6 +1,6 @@
 // Properties of replay on random and damaged records.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../src/replay/replay.ts';
 import { randomRecords, writeRandomRecords } from '../../support/randomRecords.ts';
@@ -9,8 +9,8 @@ import { byEffort } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 
 describe('replay', () => {
-  it.each(['full', 'watch'] as const)('property: creates a valid trace from any records of the %s level', (level) => {
-    fc.assert(
+  it.each(['full', 'watch'] as const)('property: creates a valid trace from any records of the %s level', async (level) => {
+    await fc.assert(
       fc.property(randomRecords, (random) => {
         const trace = replay({ ...testManifest, level }, [segmentOf({}, (records) => writeRandomRecords(records, random))]);
         expect(checkTrace(trace)).toEqual([]);
@@ -19,8 +19,8 @@ describe('replay', () => {
     );
   });
 
-  it('property: creates a valid trace from a truncated stream', () => {
-    fc.assert(
+  it('property: creates a valid trace from a truncated stream', async () => {
+    await fc.assert(
       fc.property(randomRecords, fc.nat(), (random, place) => {
         const bytes = recordedBytes({}, (records) => writeRandomRecords(records, random));
         const trace = replay(testManifest, [{ frames: [{ payload: bytes.subarray(0, place % bytes.length) }], cutBytes: 0 }]);
@@ -29,8 +29,8 @@ describe('replay', () => {
     );
   });
 
-  it('property: does not throw when a byte of the stream is changed', () => {
-    fc.assert(
+  it('property: does not throw when a byte of the stream is changed', async () => {
+    await fc.assert(
       fc.property(randomRecords, fc.nat(), fc.nat(255), (random, place, value) => {
         const bytes = recordedBytes({}, (records) => writeRandomRecords(records, random));
         bytes[place % bytes.length] = value;

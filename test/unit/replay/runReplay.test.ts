@@ -1,6 +1,6 @@
 // Incremental replay of a run, compared with replaying it in one step.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TraceFormatError } from '../../../src/model/errors.ts';
 import type { Frame } from '../../../src/model/stored/segment.ts';
@@ -24,8 +24,8 @@ function framesOf(lists: readonly Parameters<typeof writeRandomRecords>[1][]): F
 }
 
 describe('RunReplay', () => {
-  it('property: keeps the first part valid while it replays the rest', () => {
-    fc.assert(
+  it('property: keeps the first part valid while it replays the rest', async () => {
+    await fc.assert(
       fc.property(fc.array(randomRecords, { minLength: 1, maxLength: 5 }), fc.double({ min: 0, max: 1, noNaN: true }), (lists, part) => {
         const segments = [{ frames: framesOf(lists), cutBytes: 3 }];
         const run = new RunReplay(testManifest, segments);

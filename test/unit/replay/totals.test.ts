@@ -1,6 +1,6 @@
 // Totals that are computed without a trace, compared with the totals of the trace.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
 import type { RunTotals } from '../../../src/model/trace/runTotals.ts';
@@ -57,32 +57,35 @@ function writeStalled(records: RecordWriter, random: readonly RandomRecord[], ag
 }
 
 describe('totalsOf', () => {
-  it.each(['full', 'watch'] as const)('property: equals the totals of the trace for any records of the %s level', (level) => {
-    fc.assert(
+  it.each(['full', 'watch'] as const)('property: equals the totals of the trace for any records of the %s level', async (level) => {
+    await fc.assert(
       fc.property(unstoppedRecords, fc.boolean(), (random, live) => {
         expectSame([segmentOf({}, (records) => writeRandomRecords(records, random))], level, { live });
       }),
     );
   });
 
-  it.each(['full', 'watch'] as const)('property: is the same if settled tasks are removed after each frame of the %s level', (level) => {
-    const removing = { limitFor: () => 0 };
-    fc.assert(
-      fc.property(randomProgram, fc.integer({ min: 1, max: 40 }), (steps, stepsPerFrame) => {
-        expectSame([{ frames: programFrames(steps, stepsPerFrame), cutBytes: 0 }], level, removing);
-      }),
-      { numRuns: byEffort(25, 50) },
-    );
-    fc.assert(
-      fc.property(unstoppedRecords, fc.integer({ min: 1, max: 9 }), (random, recordsPerFrame) => {
-        expectSame([{ frames: framesOf({}, random, [recordsPerFrame]), cutBytes: 0 }], level, removing);
-      }),
-      { numRuns: byEffort(25, 50) },
-    );
-  });
+  it.each(['full', 'watch'] as const)(
+    'property: is the same if settled tasks are removed after each frame of the %s level',
+    async (level) => {
+      const removing = { limitFor: () => 0 };
+      await fc.assert(
+        fc.property(randomProgram, fc.integer({ min: 1, max: 40 }), (steps, stepsPerFrame) => {
+          expectSame([{ frames: programFrames(steps, stepsPerFrame), cutBytes: 0 }], level, removing);
+        }),
+        { numRuns: byEffort(25, 50) },
+      );
+      await fc.assert(
+        fc.property(unstoppedRecords, fc.integer({ min: 1, max: 9 }), (random, recordsPerFrame) => {
+          expectSame([{ frames: framesOf({}, random, [recordsPerFrame]), cutBytes: 0 }], level, removing);
+        }),
+        { numRuns: byEffort(25, 50) },
+      );
+    },
+  );
 
-  it('property: equals the totals of the trace when several threads stalled', () => {
-    fc.assert(
+  it('property: equals the totals of the trace when several threads stalled', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(unstoppedRecords, fc.nat(2000)), { minLength: 1, maxLength: 3 }), (threads) => {
         const segments = threads.map(([random, ago], threadId) =>
           segmentOf({ threadId, name: `thread ${threadId}` }, (records) => writeStalled(records, random, ago)),
@@ -133,8 +136,8 @@ describe('totalsOf', () => {
     expect(both.map(({ runningNs }) => runningNs[0])).toEqual([100, 100]);
   });
 
-  it('property: equals the totals of the trace for a truncated stream', () => {
-    fc.assert(
+  it('property: equals the totals of the trace for a truncated stream', async () => {
+    await fc.assert(
       fc.property(unstoppedRecords, fc.nat(), (random, place) => {
         const bytes = recordedBytes({}, (records) => writeRandomRecords(records, random));
         expectSame([{ frames: [{ payload: bytes.subarray(0, place % bytes.length) }], cutBytes: 0 }], 'full');

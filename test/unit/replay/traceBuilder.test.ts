@@ -1,6 +1,6 @@
 // Snapshots of a growing trace: their indexes, and that taking them does not change the result.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
 import { codeOf, transports } from '../../../src/model/vocabulary.ts';
@@ -44,8 +44,8 @@ it('a segment that does not start with the header of a thread adds no rows', () 
   expect(trace.header.gaps.join()).toContain('not a thread header');
 });
 
-it('property: every item keeps its index, and the last snapshot equals the trace of the file', () => {
-  fc.assert(
+it('property: every item keeps its index, and the last snapshot equals the trace of the file', async () => {
+  await fc.assert(
     fc.property(randomRun, fc.constantFrom('full', 'watch'), fc.boolean(), ({ threads: all, sizes, turns }, level, hasStops) => {
       const threads = hasStops ? all : all.map(withoutStops);
       // Items are recognized by their times, which a standstill can change.

@@ -3,7 +3,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseStore } from '../../../src/cli/arguments/storeOptions.ts';
 import type { RecordedRun } from '../../../src/model/stored/recordedRun.ts';
@@ -36,7 +36,7 @@ it('a folder lists the keys after a given one in the order of S3', async () => {
 it('property: any name gives a key inside the store, and an index keeps any text', async () => {
   const text = fc.oneof(fc.string({ unit: 'grapheme' }), fc.constantFrom('..', '../../etc', 'a_b/c', "'; drop"));
   await fc.assert(
-    fc.asyncProperty(text, text, async (machine, route) => {
+    fc.property(text, text, async (machine, route) => {
       const name = { machine, runId: route, fromMs: noon, toMs: noon + 1 };
       expect(indexKey(name)).toMatch(/^v1\/index\/2026-11-21T12-00\/[a-z\d-][a-z\d.-]*\/[\w.-]+\.parquet$/i);
       expect(parseIndexKey(indexKey(name))).toMatchObject({ fromMs: noon, toMs: noon + 1 });

@@ -3,7 +3,7 @@
 import { ftruncateSync, mkdtempSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -103,8 +103,8 @@ const anyPhases = fc.array(fc.record({ marks: fc.integer({ min: 1, max: 100_000 
 });
 
 describe('a thread that records while the disk is full', () => {
-  it('property: counts the lost records, also if there is space again in between', () => {
-    fc.assert(
+  it('property: counts the lost records, also if there is space again in between', async () => {
+    await fc.assert(
       fc.property(anySize, anyPhases, (size, phases) => {
         const [marks, trace] = record(size, phases, true);
         expect(marksIn(trace) + trace.header.lost).toBe(marks);
@@ -113,8 +113,8 @@ describe('a thread that records while the disk is full', () => {
     );
   });
 
-  it('property: limits the number of lost records if it is killed', () => {
-    fc.assert(
+  it('property: limits the number of lost records if it is killed', async () => {
+    await fc.assert(
       fc.property(anySize, anyPhases, (size, phases) => {
         const [marks, trace] = record(size, phases, false);
         const lost = marks - marksIn(trace);

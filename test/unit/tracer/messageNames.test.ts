@@ -1,7 +1,7 @@
 // The names of messages in values and in the bytes of streams.
 
 import { serialize } from 'node:v8';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ChosenFields } from '../../../src/model/contract/chosenFields.ts';
 import { lineStarts } from '../../../src/model/source/lines.ts';
@@ -74,7 +74,7 @@ it('a call that only wraps its argument is named after that argument, each time'
 });
 
 describe('in a stream', () => {
-  it.each(Object.entries(framings))('property: %s has the same names however it is split into writes', (_, [start, wrap]) => {
+  it.each(Object.entries(framings))('property: %s has the same names however it is split into writes', async (_, [start, wrap]) => {
     const padding = fc.string({ unit: fc.constantFrom('a', 'é', '"', '\\', '\n', '{', '😀'), maxLength: 300, size: 'max' });
     const message = fc.record({ id: fc.nat(), kind: fc.constantFrom('vote', 'append/entries'), data: padding }, { noNullPrototype: true });
     const property = fc.property(fc.array(message, { minLength: 1 }), fc.array(fc.nat()), (messages, cuts) => {
@@ -87,7 +87,7 @@ describe('in a stream', () => {
         messages.map(({ kind }, at) => `${kind} ${endOf(at)}`),
       );
     });
-    fc.assert(property, { numRuns: 30 });
+    await fc.assert(property, { numRuns: 30 });
   });
 
   it.each([

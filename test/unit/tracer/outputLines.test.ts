@@ -1,6 +1,6 @@
 // The lines that are recorded of a program's output.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { textLimit } from '../../../src/model/contract/launch.ts';
 import { maskSecrets } from '../../../src/model/texts/secrets.ts';
@@ -17,9 +17,9 @@ it('colors do not count towards the length of a line, also if a write ends withi
 
 const codes = ['\x1b[38;2;1;2;3m', '\x1b[2K', '\x1b]8;;http://example.test/a\x07', '\x1b]8;;\x1b\\', '\x1bPq#0\x1b\\', '\x1b(B', '\x1b7'];
 
-it('has the visible text, wherever the escape codes of a terminal are', () => {
+it('has the visible text, wherever the escape codes of a terminal are', async () => {
   const parts = fc.array(fc.tuple(fc.string({ maxLength: 60, size: 'max' }), fc.constantFrom(...codes)), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(parts, (pairs) => {
       const visible = pairs.map(([text]) => text).join('');
       expect(visibleStart(pairs.flat().join(''))).toBe(maskSecrets(visible).slice(0, textLimit));

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { attempt } from '../../../src/model/attempt.ts';
@@ -155,8 +155,8 @@ const action = fc.oneof(
   fc.constant({ mark: true }),
 );
 
-it('property: a call is recorded whole or not at all, always if it outlives two ticks, and no time is off by more than a tick', () => {
-  fc.assert(
+it('property: a call is recorded whole or not at all, always if it outlives two ticks, and no time is off by more than a tick', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 30, size: 'max' }), (actions) => {
       const { state, recorder, pass, turn, call, finish, recorded } = startThread();
       const truth = new Map<number, { startNs: number; endNs?: number }>();

@@ -1,6 +1,6 @@
 // Tests the decoders of services on bytes: what they name, and that any bytes in any chunks only end their decoding.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Conversation } from '../../../src/tracer/features/services/decoder.ts';
 import { protocolOf } from '../../../src/tracer/features/services/protocols.ts';
@@ -104,9 +104,9 @@ describe.each(Object.entries(exchanges))('the decoder of %s', (_service, [exchan
     for (const chunkBytes of [1, 2, 3, 5, 7, 22, 100, 20_000]) expect(decode(exchange, chunkBytes)).toEqual(expected);
   });
 
-  it('goes on or stops in its own way at damaged bytes', () => {
+  it('goes on or stops in its own way at damaged bytes', async () => {
     const damage = fc.tuple(fc.nat(), fc.nat(80), fc.uint8Array({ maxLength: 6 }), fc.nat(6));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 4 }), fc.integer({ min: 1, max: 200 }), (damages, chunkBytes) => {
         const damaged = exchange.map(([direction, text]): ['written' | 'read', string] => [direction, text]);
         for (const [part, at, bytes, removed] of damages) {

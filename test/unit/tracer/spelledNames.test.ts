@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serialize } from 'node:v8';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { MessageNames, type NameRecorder } from '../../../src/tracer/features/messages/names/messageNames.ts';
 import { nameWrite } from '../../../src/tracer/features/messages/names/nameWrite.ts';
@@ -65,7 +65,7 @@ it("a large file of the user is indexed while it is loaded, and a large package 
   expect(reads).toEqual(['bundle.js']);
 });
 
-it('a search and an index in parts find what the whole index has', () => {
+it('a search and an index in parts find what the whole index has', async () => {
   const pieces = ['a', 'b', 'ab', 'n', '1', '-', ' ', '.', "'", '`', '${', '}', '\n', '\n//', '\n /*', '*/', '\\n', '\\\\', '\\x61', ';'];
   const sources = fc.array(fc.constantFrom(...pieces), { maxLength: 40, size: 'max' }).map((all) => all.join(''));
   const law = fc.property(sources, fc.nat(40), (source, cut) => {
@@ -78,7 +78,7 @@ it('a search and an index in parts find what the whole index has', () => {
       expect([...found, inParts.has(text)]).toEqual(Array(3).fill(whole.has(text)));
     }
   });
-  fc.assert(law, { numRuns: 300 });
+  await fc.assert(law, { numRuns: 300 });
 });
 
 type Send = (names: MessageNames) => unknown;
@@ -120,10 +120,10 @@ function recordedBy(send: Send, chosen = {}): string {
   return JSON.stringify(recorded);
 }
 
-it('property: a random token is never recorded, where a word of the source always is', () => {
+it('property: a random token is never recorded, where a word of the source always is', async () => {
   for (const send of sendsOf('VOTE')) expect(recordedBy(send)).toContain('VOTE');
   const tokens = [/^[a-z]{8,16}$/, /^[A-Z]{4}-[A-Z]{4}$/, /^[A-Za-z0-9]{12}$/].map((form) => fc.noBias(fc.stringMatching(form)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(...tokens), (token) => {
       for (const send of sendsOf(token)) expect(recordedBy(send)).not.toContain(token);
     }),

@@ -1,6 +1,6 @@
 // Tests the shapes of SQL statements, and the hashes of values.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isDateHash, nullHash, unknownHash } from '../../../src/model/trace/commandContent.ts';
 import { inputsOf, SqlShaper } from '../../../src/tracer/features/services/content/sqlShaper.ts';
@@ -66,7 +66,7 @@ it.each<[Dialect, string]>([
   expect(shapeOf(dialect, sql)).toMatchObject({ text: '', slots: [] });
 });
 
-it('an escaped text leaves nothing in the shape, and has the hash of its parameter', () => {
+it('an escaped text leaves nothing in the shape, and has the hash of its parameter', async () => {
   const texts = fc.string({ unit: fc.constantFrom("'", '"', '\\', '$$', '--', '/*', '*/', ';', '\n', '#', 'é', 'hush') });
   const law = fc.property(texts, (text) => {
     const doubled = text.replaceAll("'", "''");
@@ -77,7 +77,7 @@ it('an escaped text leaves nothing in the shape, and has the hash of its paramet
     ];
     for (const shape of shapes) expect([shape.text, inputsOf(shape, [])]).toEqual(['select $1', [hashOf(text)]]);
   });
-  fc.assert(law);
+  await fc.assert(law);
 });
 
 it('a repeated text is shaped once', () => {

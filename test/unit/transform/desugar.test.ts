@@ -3,7 +3,7 @@
 import { stripTypeScriptTypes } from 'node:module';
 import { inspect } from 'node:util';
 import { transformSync } from 'esbuild';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { byEffort } from '../../support/thorough.ts';
 import { instrument } from './instrument.ts';
@@ -50,8 +50,8 @@ function enumBody(members: readonly (readonly [string, string, string])[], conti
 }
 
 describe('transform, for enums', () => {
-  it('property: creates the same objects as esbuild', () => {
-    fc.assert(
+  it('property: creates the same objects as esbuild', async () => {
+    await fc.assert(
       fc.property(fc.array(member), fc.array(member), fc.constantFrom('', 'const '), (first, second, modifier) => {
         const blocks = [enumBody(first, false), enumBody(second, true)].map((body) => `${modifier}enum E {${body}}`);
         expectSame(`const outer: any = 3; ${blocks.join(' ')}`, 'E');
@@ -111,8 +111,8 @@ describe('transform, for namespaces', () => {
     expect(evaluate(compile(`namespace N { ${members} export const found = ${expression}; }`), 'N.found')).toBe(expected);
   });
 
-  it('property: creates the same objects as esbuild, also for several blocks', () => {
-    fc.assert(
+  it('property: creates the same objects as esbuild, also for several blocks', async () => {
+    await fc.assert(
       fc.property(block, block, fc.constantFrom('N', 'N.x', 'N.x.y'), (first, second, path) => {
         const probe = 'const log: any[] = []; const probe = (f: any) => { try { return f(); } catch (e: any) { return e.name; } };';
         expectSame(

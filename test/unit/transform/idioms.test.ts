@@ -1,6 +1,6 @@
 // The transformer copes with the idioms that its analyses look for, however they are nested. These programs are never run.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byEffort } from '../../support/thorough.ts';
 import { findTransformProblem } from '../../support/transformProblem.ts';
@@ -49,11 +49,11 @@ const program = fc
 
 const examples = ['load().then((release) => { release(); }).catch(() => {});'];
 
-it('property: the transformer does not throw, no analysis fails, and the result parses', () => {
+it('property: the transformer does not throw, no analysis fails, and the result parses', async () => {
   const request = { fileName: 'program.cjs', format: 'commonjs', typescript: false, stateFields: ['role'] } as const;
   const property = fc.property(program, (body) => {
     for (const options of [{}, { isDebugged: true }, { instances: ['Peer'] }])
       expect(findTransformProblem({ ...request, source: prelude + body, ...options })).toBeNull();
   });
-  fc.assert(property, { numRuns: byEffort(75, 3000), examples: examples.map((body): [string] => [body]) });
+  await fc.assert(property, { numRuns: byEffort(75, 3000), examples: examples.map((body): [string] => [body]) });
 });

@@ -1,6 +1,6 @@
 // Random asynchronous programs with every kind of suspension. They log what they do.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Statements of an async function. Each is followed by a check of the running task. */
 const { statements } = fc.letrec<{ statements: string; statement: string; value: string }>((tie) => ({

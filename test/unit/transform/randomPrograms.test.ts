@@ -1,6 +1,6 @@
 // Properties of edits and probes on random programs.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyEdits, textOf } from '../../../src/model/source/edits.ts';
 import { instrument, transformed } from './instrument.ts';
@@ -11,8 +11,8 @@ const javascript = { fileName: 'program.mjs', format: 'module', typescript: fals
 const inFunction = (body: string): string => `async function main() {${body}}`;
 
 describe('transform, for the edits of a random program', () => {
-  it('property: returns ordered ASCII edits that preserve all line breaks', () => {
-    fc.assert(
+  it('property: returns ordered ASCII edits that preserve all line breaks', async () => {
+    await fc.assert(
       fc.property(program, (body) => {
         const source = inFunction(body);
         let end = -1;
@@ -26,8 +26,8 @@ describe('transform, for the edits of a random program', () => {
     );
   });
 
-  it('property: returns edits that can be undone', () => {
-    fc.assert(
+  it('property: returns edits that can be undone', async () => {
+    await fc.assert(
       fc.property(program, (body) => {
         const source = inFunction(body);
         const { edits } = transformed(source, javascript)!;
@@ -45,7 +45,7 @@ describe('transform, for the edits of a random program', () => {
 describe('transform, for a random program', () => {
   it('property: preserves its output', async () => {
     await fc.assert(
-      fc.asyncProperty(program, async (body) => {
+      fc.property(program, async (body) => {
         const source = inFunction(body);
         const plain = await runProgram(source, null);
         expect(await runProgram(instrument(source, javascript), createTaskModel())).toEqual(plain);
@@ -55,7 +55,7 @@ describe('transform, for a random program', () => {
 
   it('property: inserts a probe wherever the running task changes', async () => {
     await fc.assert(
-      fc.asyncProperty(program, async (body) => {
+      fc.property(program, async (body) => {
         const model = createTaskModel();
         await runProgram(instrument(inFunction(body), javascript), model);
         expect(model.mistakes).toEqual([]);

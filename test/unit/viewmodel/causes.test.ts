@@ -1,6 +1,6 @@
 // The causes and effects of an item, and the order of two items.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import type { Selection } from '../../../src/protocol/selection.ts';
@@ -116,7 +116,7 @@ describe('causes', () => {
 
   it('property: never end silently, and link only to existing items, whatever was recorded', async () => {
     await fc.assert(
-      fc.asyncProperty(randomRun, fc.nat(), async ({ threads, sizes }, choice) => {
+      fc.property(randomRun, fc.nat(), async ({ threads, sizes }, choice) => {
         const trace = replay(
           testManifest,
           threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 })),

@@ -1,6 +1,6 @@
 // Distributions of durations and their percentiles.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { distributionOf, percentiles } from '../../../src/viewmodel/statistics/distribution.ts';
 
@@ -9,8 +9,8 @@ const durations = fc.array(fc.oneof(fc.nat(5), fc.nat(1e9), fc.double({ min: 0, 
   maxLength: 300,
 });
 
-it('property: distributionOf returns the nearest-rank percentiles and counts each duration in its bucket', () => {
-  fc.assert(
+it('property: distributionOf returns the nearest-rank percentiles and counts each duration in its bucket', async () => {
+  await fc.assert(
     fc.property(durations, (given) => {
       const sorted = given.toSorted((a, b) => a - b);
       const rank = (part: number): number => sorted[Math.max(0, Math.ceil(part * sorted.length) - 1)] ?? Number.NaN;

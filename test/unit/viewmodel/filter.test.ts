@@ -1,6 +1,6 @@
 // The filter of the timeline: which times its matches highlight, and which rows it hides.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { Highlights } from '../../../src/layout/tiles/highlights.ts';
@@ -10,9 +10,9 @@ import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 const trace = sampleTrace();
 const source = sourceOfTrace(trace);
 
-it('property: highlights cover all intervals, nothing further than a pixel from one, and are at most one per pixel', () => {
+it('property: highlights cover all intervals, nothing further than a pixel from one, and are at most one per pixel', async () => {
   const intervals = fc.array(fc.tuple(fc.nat(300), fc.nat(30)), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(intervals, fc.integer({ min: 1, max: 20 }), (given, stepNs) => {
       const highlights = new Highlights(Infinity);
       for (const [start, length] of given) highlights.add(0, start, start + length);

@@ -1,6 +1,6 @@
 // Summaries of lanes and areas, and statistics, compared with sums over all rows of a recorded trace.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { threadOfEvent } from '../../../src/model/trace/threadEvents.ts';
@@ -59,7 +59,7 @@ describe('an area', () => {
   const areas = fc
     .tuple(time, time, fc.option(fc.subarray(keys, { minLength: 1 })))
     .map(([a, b, rows]): Area => ({ fromNs: Math.min(a, b), toNs: Math.max(a, b), rows }));
-  const forAreas = (check: (area: Area) => Promise<void>) => fc.assert(fc.asyncProperty(areas, check), { numRuns: 40 });
+  const forAreas = (check: (area: Area) => Promise<void>) => fc.assert(fc.property(areas, check), { numRuns: 40 });
   const has = ({ rows }: Area, task: number): boolean =>
     rows === null || rows.includes(tasks.lane[task]) || rows.includes(threads[tasks.thread[task]].lane);
   const overlap = ({ fromNs, toNs }: Area, { startNs, endNs, task }: typeof slices | typeof waits, row: number): number =>

@@ -1,6 +1,6 @@
 // Which calls share a swim-lane, when a run is small, and which time is folded.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { gatherWakeUps } from '../../../src/layout/calls/gatherWakeUps.ts';
 import { foldTime, unfoldTime, withMargins } from '../../../src/layout/folds.ts';
@@ -80,10 +80,10 @@ it('the start of a thread is folded', () => {
   expect(rowsOfSmallRun(new TraceIndex(trace)).swimLanes.folds).toMatchObject([{ kind: 'starting' }]);
 });
 
-it('folding a time can be undone', () => {
+it('folding a time can be undone', async () => {
   const folds = [10, 200].map((fromNs) => ({ kind: 'waiting', fromNs, toNs: fromNs + 100, shownNs: 4 }));
   expect([5, 60, 150, 400].map((ns) => foldTime(folds, ns))).toEqual([5, 12, 54, 208]);
-  fc.assert(fc.property(fc.nat(500), (ns) => Math.abs(unfoldTime(folds, foldTime(folds, ns)) - ns) < 1e-6));
+  await fc.assert(fc.property(fc.nat(500), (ns) => Math.abs(unfoldTime(folds, foldTime(folds, ns)) - ns) < 1e-6));
 });
 
 it('the margins of a run shrink with its folds', () => {

@@ -1,7 +1,7 @@
 // Sampling of CPU time and memory from a simulated /proc.
 
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseProcessorTimes, SampledMachine } from '../../../../src/host/sampling/sampledMachine.ts';
 import { SampledProcess } from '../../../../src/host/sampling/sampledProcess.ts';
@@ -130,8 +130,8 @@ describe('estimateShares', () => {
     });
   }
 
-  it('property: loses no time that the kernel has reported', () => {
-    fc.assert(
+  it('property: loses no time that the kernel has reported', async () => {
+    await fc.assert(
       fc.property(times, (passes) => {
         const sumOf = (at: number): number => sharesOf(passes).reduce((sum, shares) => sum + shares[at] * 100, 0);
         expect(sumOf(0)).toBeCloseTo(passes.reduce((sum, { ran }) => sum + ran, 0));

@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeriesLog } from '../../../../src/host/sampling/seriesLog.ts';
 import type { SampledSeries } from '../../../../src/replay/counters/sampledSeries.ts';
@@ -34,8 +34,8 @@ function write(values: readonly (readonly [number | undefined, number | undefine
 }
 
 describe('SeriesLog', () => {
-  it('property: preserves the rate of each pass', () => {
-    fc.assert(
+  it('property: preserves the rate of each pass', async () => {
+    await fc.assert(
       fc.property(passes, (values) => {
         // A rate is set in every pass until its thread ends.
         const rates = values.map(([running, memory]) => [running ?? 0, memory] as const);
@@ -47,8 +47,8 @@ describe('SeriesLog', () => {
     );
   });
 
-  it('property: preserves the last measured value after each pass', () => {
-    fc.assert(
+  it('property: preserves the last measured value after each pass', async () => {
+    await fc.assert(
       fc.property(passes, (values) => {
         const [, memory] = countersOf(write(values));
         let last: number | undefined;

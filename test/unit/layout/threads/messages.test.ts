@@ -1,6 +1,6 @@
 // The lines of messages in a tile: every message is drawn or counted, and none runs backwards.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defaultRowOptions, layoutRows, rowOfThread } from '../../../../src/layout/rows.ts';
 import { maxLines } from '../../../../src/layout/threads/binMessages.ts';
@@ -26,22 +26,24 @@ function linesOf(index: TraceIndex, fromNs: number, toNs: number, isExpanded = f
 }
 
 /** Messages between arbitrary events: they overtake each other, some lack an end, and some arrive before they are sent. */
-function randomTraffic(threads: number): TraceIndex {
+async function randomTraffic(threads: number): Promise<TraceIndex> {
   const trace = syntheticTrace({ events: 6_000, processes: 1, threads });
   const count = 8_000;
-  const [send, receive] = [0, 1].map((seed) => {
-    const events = fc.sample(fc.noBias(fc.nat(trace.events.count - 1)), { seed, numRuns: count });
+  const endsOf = async (seed) => {
+    const events = await fc.sample(fc.noBias(fc.nat(trace.events.count - 1)), { seed, numRuns: count });
     return Int32Array.from(events, (event, message) => (message % 20 === seed ? -1 : event));
-  });
+  };
+  const send = await endsOf(0);
+  const receive = await endsOf(1);
   return new TraceIndex({ ...trace, messages: { ...trace.messages, count, send, receive, name: new Uint32Array(count) } });
 }
 
 it.each([2, 60])(
   'property: with %i threads, every message in flight is counted once, the slowest is drawn, and none runs backwards',
-  (threads) => {
-    const index = randomTraffic(threads);
+  async (threads) => {
+    const index = await randomTraffic(threads);
     const { messages, trace } = index;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(99), fc.integer({ min: 1, max: 100 }), fc.boolean(), (start, length, isExpanded) => {
         const [fromNs, toNs] = [start, start + length].map((percent) => (trace.header.durationNs * percent) / 100);
         const inFlight = [...Array(trace.messages.count).keys()].filter(

@@ -1,6 +1,6 @@
 // Merging runs: which sockets are paired, how the clocks are aligned, and what stays apart.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { threadName } from '../../../../src/analysis/threadNames.ts';
 import { packRun } from '../../../../src/host/traces/packRun.ts';
@@ -46,8 +46,8 @@ describe('clocks', () => {
   const link = fc.array(fc.tuple(fc.integer({ min: 20e6, max: 3 * second }), trip, trip), { minLength: 1, maxLength: 30 });
   const turnNs = 30 * second;
 
-  it('property: with drift that changes, no message goes backwards, and the true time is inside the bounds', () => {
-    fc.assert(
+  it('property: with drift that changes, no message goes backwards, and the true time is inside the bounds', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(machine, link, fc.nat()), { minLength: 1, maxLength: 4 }), fc.option(link), (others, extra) => {
         const clocks = [
           (trueNs: number) => trueNs,

@@ -1,6 +1,6 @@
 // Matching on Unix sockets: clients and accepted connections, by their order, their times and their byte counts.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
 import { Choices, pairsOf, SimulatedRun } from './simulatedRun.ts';
@@ -74,8 +74,8 @@ function runSockets(choices: Choices): SimulatedRun {
 const manyChoices = fc.array(fc.nat(1000), { maxLength: 200 });
 
 describe('matchMessages, on Unix sockets', () => {
-  it('property: never matches a client with the connection of another client', () => {
-    fc.assert(
+  it('property: never matches a client with the connection of another client', async () => {
+    await fc.assert(
       fc.property(manyChoices, fc.array(fc.constantFrom(1, 1, 0.5, 0.8), { minLength: 4, maxLength: 4 }), (numbers, kept) => {
         const run = runSockets(new Choices(numbers));
         const records = run.threads(kept);

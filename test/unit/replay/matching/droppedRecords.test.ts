@@ -1,6 +1,6 @@
 // Matching of messages when the first records of an endpoint were dropped.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { codeOf, transports } from '../../../../src/model/vocabulary.ts';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
@@ -19,8 +19,8 @@ function oneSide(threadId: number, kind: MessageOperationKind, count: number, mi
   return builder.finish({ pid: 1, process: 1, threadId, complete: missing === 0, clockErrorNs: 0, endedNs: 1e6 });
 }
 
-it('property: matchMessages matches messages by their ordinal, even when earlier ones were dropped', () => {
-  fc.assert(
+it('property: matchMessages matches messages by their ordinal, even when earlier ones were dropped', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 20 }), fc.nat(20), fc.nat(20), (count, first, second) => {
       const missing = [Math.min(first, count), Math.min(second, count)] as const;
       const threads = [oneSide(0, 'send', count, missing[0]), oneSide(1, 'receive', count, missing[1])];

@@ -1,6 +1,6 @@
 // Matching of broadcasts: one message per receiver.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
 import { Choices, pairsOf, type RecordPosition, SimulatedRun } from './simulatedRun.ts';
@@ -35,8 +35,8 @@ function runBroadcasts(choices: Choices, gap: () => number, length: () => number
 }
 
 describe('matchMessages, on broadcast channels', () => {
-  it('property: matches every receiver when posts do not overlap', () => {
-    fc.assert(
+  it('property: matches every receiver when posts do not overlap', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(1000), { maxLength: 60 }), (numbers) => {
         const choices = new Choices(numbers);
         const run = runBroadcasts(
@@ -50,8 +50,8 @@ describe('matchMessages, on broadcast channels', () => {
     );
   });
 
-  it('property: never names a wrong sender when posts overlap', () => {
-    fc.assert(
+  it('property: never names a wrong sender when posts overlap', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(1000), { maxLength: 90 }), (numbers) => {
         const choices = new Choices(numbers);
         const run = runBroadcasts(

@@ -1,6 +1,6 @@
 // Matching of datagrams by their addresses, order, sizes and times.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
 import { byEffort } from '../../../support/thorough.ts';
@@ -24,9 +24,9 @@ describe('matchMessages, on datagrams', () => {
     expect(pairsOf(matchMessages(records)).toSorted()).toEqual(run.expectedPairs(records).toSorted());
   });
 
-  it('property: matches no wrong pair of datagrams, and all pairs when none is lost', () => {
+  it('property: matches no wrong pair of datagrams, and all pairs when none is lost', async () => {
     const step = fc.record({ bytes: fc.integer({ min: 0, max: 3 }), isLost: fc.boolean(), isLate: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), fc.boolean(), (steps, loses) => {
         const run = new SimulatedRun(2, [1, 2]);
         const from = run.endpoint(0, 'udp', `0.0.0.0:5000>${server}`);
@@ -66,9 +66,9 @@ describe('matchMessages, on datagrams', () => {
     expect(matchMessages(records).flatMap(({ reason }) => (reason === 'none' ? [] : reason))).toEqual(['closed', 'closed']);
   });
 
-  it('property: matches no wrong pair among senders at one address, and all pairs if each arrives before the next', () => {
+  it('property: matches no wrong pair among senders at one address, and all pairs if each arrives before the next', async () => {
     const burst = fc.array(fc.record({ thread: fc.nat(1), bytes: fc.nat(1), isLost: fc.boolean(), delay: fc.nat(9) }), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(burst, { maxLength: 8 }), fc.boolean(), (bursts, isCalm) => {
         const run = new SimulatedRun(3, [1, 2, 3]);
         const from = [0, 1].map((thread) => run.endpoint(thread, 'udp', '0.0.0.0:53>255.255.255.255:53'));

@@ -1,6 +1,6 @@
 // Matching on message ports: in order, also when ports are transferred to other threads.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
 import { Choices, messagesBySend, pairsOf, type RecordPosition, SimulatedRun } from './simulatedRun.ts';
@@ -95,8 +95,8 @@ function receive(run: SimulatedRun, end: PortEnd): void {
 const manyChoices = fc.array(fc.nat(1000), { maxLength: 300 });
 
 describe('matchMessages, on message ports', () => {
-  it('property: matches every message when ports are transferred between threads', () => {
-    fc.assert(
+  it('property: matches every message when ports are transferred between threads', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 4 }), manyChoices, (threads, numbers) => {
         const run = runPorts(threads, new Choices(numbers));
         const records = run.threads();
@@ -106,8 +106,8 @@ describe('matchMessages, on message ports', () => {
     );
   });
 
-  it('property: matches no wrong pair, and reports every send, when the last records of threads are lost', () => {
-    fc.assert(
+  it('property: matches no wrong pair, and reports every send, when the last records of threads are lost', async () => {
+    await fc.assert(
       fc.property(manyChoices, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 3, maxLength: 3 }), (numbers, kept) => {
         const run = runPorts(3, new Choices(numbers));
         const records = run.threads(kept);

@@ -1,6 +1,6 @@
 // Matching on byte streams: a message is one write, and it is received when its last byte is read.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
 import { Choices, messagesBySend, pairsOf, type RecordPosition, SimulatedRun } from './simulatedRun.ts';
@@ -57,8 +57,8 @@ function runStreams(choices: Choices): SimulatedRun {
 const manyChoices = fc.array(fc.nat(1000), { maxLength: 300 });
 
 describe('matchMessages, on byte streams', () => {
-  it('property: matches each write with the read that received its last byte', () => {
-    fc.assert(
+  it('property: matches each write with the read that received its last byte', async () => {
+    await fc.assert(
       fc.property(manyChoices, (numbers) => {
         const run = runStreams(new Choices(numbers));
         const records = run.threads();
@@ -68,8 +68,8 @@ describe('matchMessages, on byte streams', () => {
     );
   });
 
-  it('property: matches no wrong pair, and reports every write, when the last records of threads are lost', () => {
-    fc.assert(
+  it('property: matches no wrong pair, and reports every write, when the last records of threads are lost', async () => {
+    await fc.assert(
       fc.property(manyChoices, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 3, maxLength: 3 }), (numbers, kept) => {
         const run = runStreams(new Choices(numbers));
         const records = run.threads(kept);

@@ -1,6 +1,6 @@
 // Matching on the internal ports of Node between threads: messages of `postMessageToThread`, and the standard streams of workers.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodePeerThread, encodeStdio, nodeInternal, noListener } from '../../../../src/model/wire/nodePorts.ts';
 import { matchMessages } from '../../../../src/replay/matching/matchMessages.ts';
@@ -65,8 +65,8 @@ function runThreadMessages(choices: Choices): SimulatedRun {
 const manyChoices = fc.array(fc.nat(1000), { maxLength: 300, size: 'max' });
 
 describe('matchMessages, on postMessageToThread', () => {
-  it('property: matches every received message with its sender', () => {
-    fc.assert(
+  it('property: matches every received message with its sender', async () => {
+    await fc.assert(
       fc.property(manyChoices, (numbers) => {
         const run = runThreadMessages(new Choices(numbers));
         const records = run.threads();
@@ -76,8 +76,8 @@ describe('matchMessages, on postMessageToThread', () => {
     );
   });
 
-  it('property: matches no wrong pair when the last records of threads are lost', () => {
-    fc.assert(
+  it('property: matches no wrong pair when the last records of threads are lost', async () => {
+    await fc.assert(
       fc.property(manyChoices, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 4, maxLength: 4 }), (numbers, kept) => {
         const run = runThreadMessages(new Choices(numbers));
         const records = run.threads(kept);

@@ -1,6 +1,6 @@
 // Matching notifies with the threads that they woke, compared with a simulated wait list.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { matchWakes as matchColumns } from '../../../../src/replay/synchronization/wakeMessages.ts';
 
@@ -69,8 +69,8 @@ const executions = fc.array(step, { maxLength: 60 }).map(execute);
 const anywhere = (): boolean => true;
 
 describe('matchWakes', () => {
-  it('property: never assigns a wrong notify', () => {
-    fc.assert(
+  it('property: never assigns a wrong notify', async () => {
+    await fc.assert(
       fc.property(executions, ({ sleeps, notifies, truth }) => {
         matchWakes(sleeps, notifies, anywhere).notifyOf.forEach((notify, sleep) => {
           if (notify >= 0) expect(notify).toBe(truth[sleep]);
@@ -80,7 +80,7 @@ describe('matchWakes', () => {
     );
   });
 
-  it('property: assigns every notify when they do not overlap', () => {
+  it('property: assigns every notify when they do not overlap', async () => {
     const separateWakes = fc.array(fc.nat(5), { maxLength: 40 }).map((others) =>
       execute(
         others.flatMap((late): Step[] => [
@@ -89,7 +89,7 @@ describe('matchWakes', () => {
         ]),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(separateWakes, ({ sleeps, notifies, truth }) => {
         expect([...matchWakes(sleeps, notifies, anywhere).notifyOf]).toEqual(truth);
       }),

@@ -1,6 +1,6 @@
 // Mapping instrumented source back to the original: columns, and the text of functions.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { columnEditsOf, originalColumn } from '../../../../src/model/source/columnEdits.ts';
 import { applyEdits, type Edit } from '../../../../src/model/source/edits.ts';
@@ -41,16 +41,16 @@ const edited: fc.Arbitrary<Edited> = fc
   });
 
 describe('undoEdits', () => {
-  it('property: restores a whole file', () => {
-    fc.assert(
+  it('property: restores a whole file', async () => {
+    await fc.assert(
       fc.property(edited, ({ source, edits, firstSite }) => {
         expect(new EditedSource(source, edits, firstSite).undoEdits(applyEdits(source, edits, firstSite), 0)).toBe(source.trimEnd());
       }),
     );
   });
 
-  it('property: restores any part of a file', () => {
-    fc.assert(
+  it('property: restores any part of a file', async () => {
+    await fc.assert(
       fc.property(edited, fc.nat(), fc.nat(), ({ source, edits, firstSite }, first, second) => {
         const code = applyEdits(source, edits, firstSite);
         // There is a dot next to every edit, and none inside.
@@ -75,8 +75,8 @@ describe('undoEdits', () => {
 });
 
 describe('originalColumn', () => {
-  it('property: restores the line and column of every original position', () => {
-    fc.assert(
+  it('property: restores the line and column of every original position', async () => {
+    await fc.assert(
       fc.property(edited, ({ source, edits, firstSite }) => {
         const code = applyEdits(source, edits, firstSite);
         const columns = columnEditsOf(source, edits, firstSite);
@@ -92,8 +92,8 @@ describe('originalColumn', () => {
     );
   });
 
-  it('property: is the same for the tracer and for a debugger', () => {
-    fc.assert(
+  it('property: is the same for the tracer and for a debugger', async () => {
+    await fc.assert(
       fc.property(edited, fc.nat(4), fc.nat(40), ({ source, edits, firstSite }, line, offset) => {
         const file = new EditedSource(source, edits, firstSite);
         const columns = columnEditsOf(source, edits, firstSite);

@@ -1,6 +1,6 @@
 // Findings and the story of a live trace: computed in steps, while the trace grows and views get their tiles.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../../src/layout/rows.ts';
 import type { Frame } from '../../../../src/model/stored/segment.ts';
@@ -62,7 +62,7 @@ async function storyOf(before: readonly Frames[], meanwhile: readonly Frames[]) 
 
 it('property: records that arrive during an analysis do not change its result', async () => {
   await fc.assert(
-    fc.asyncProperty(randomRun, async ({ threads, sizes, turns }) => {
+    fc.property(randomRun, async ({ threads, sizes, turns }) => {
       const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
       const before = rest.map((frames, thread) => frames.splice(0, turns.filter((turn) => turn === thread).length >> 2));
       expect(await storyOf(before, rest)).toEqual(await storyOf(before, []));

@@ -1,6 +1,6 @@
 // A live trace: its responses, the selections that views keep, and the rate of notifications.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RowOptions } from '../../../../src/layout/rows.ts';
 import { defaultRowOptions } from '../../../../src/layout/rows.ts';
@@ -64,7 +64,7 @@ describe('LiveTrace', () => {
 
   it('property: answers a paused view while the trace grows and ends', async () => {
     await fc.assert(
-      fc.asyncProperty(randomRun, async ({ threads, sizes, turns }) => {
+      fc.property(randomRun, async ({ threads, sizes, turns }) => {
         const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));
         const live = new LiveTrace(testManifest, new ManualClock());
         const paused = live.open();

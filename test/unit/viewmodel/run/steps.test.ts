@@ -1,6 +1,6 @@
 // The laws of combining steps into the segments of a band.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createActions } from '../../../../src/report/actions.ts';
 import { type ActionStep, binSteps } from '../../../../src/viewmodel/run/steps.ts';
@@ -14,8 +14,8 @@ const anySteps = fc.array(fc.tuple(fc.nat(3), fc.integer({ min: 1, max: 30 }), f
   });
 });
 
-it('a band has every step once in a bounded number of segments, each with exactly the running time of its steps', () => {
-  fc.assert(
+it('a band has every step once in a bounded number of segments, each with exactly the running time of its steps', async () => {
+  await fc.assert(
     fc.property(anySteps, (steps) => {
       const segments = binSteps(steps, binNs);
       expect(segments.reduce((sum, each) => sum + each.steps, 0)).toBe(steps.length);

@@ -1,6 +1,6 @@
 // Where the names of arrows stand in the swim-lanes.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawCaptions } from '../../../../webview/draw/swimLanes/drawCaptions.ts';
 import { foldTags } from '../../../../webview/draw/swimLanes/drawFolds.ts';
@@ -24,7 +24,7 @@ function captionsOf(arrows, tile = emptyTile) {
   };
 }
 
-it('no name covers the head of an arrow', () => {
+it('no name covers the head of an arrow', async () => {
   const arrow = fc.tuple(fc.integer({ min: 150, max: 300 }), fc.nat(7), fc.nat(30), fc.nat(7));
   const property = fc.property(fc.array(arrow, { minLength: 1, maxLength: 10 }), (arrows) => {
     const { tags, ends } = captionsOf(arrows.map(([x, from, width, to]) => [x, from, x + width, to]));
@@ -33,10 +33,10 @@ it('no name covers the head of an arrow', () => {
     expect(tags).not.toEqual([]);
     expect(tags.filter(coversHead)).toEqual([]);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-it('no name lies on another name, or on a bar other than those at the ends of its arrow', () => {
+it('no name lies on another name, or on a bar other than those at the ends of its arrow', async () => {
   // Each lane has calls of 100 pixels: a slice, then a wait. An arrow leads from the end of one slice to the start of a later one.
   const calls = rows.flatMap((_, row) => [0, 1, 2, 3, 4].map((at) => ({ row, left: 100 * at, split: 100 * at + 30 + 8 * row })));
   const table = (boxes) => Object.fromEntries(['from', 'to', 'row'].map((name, at) => [name, Float32Array.from(boxes, (box) => box[at])]));
@@ -58,7 +58,7 @@ it('no name lies on another name, or on a bar other than those at the ends of it
     }
     written += tags.length;
   });
-  fc.assert(property);
+  await fc.assert(property);
   expect(written).toBeGreaterThan(100);
 });
 

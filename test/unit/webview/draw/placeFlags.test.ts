@@ -1,15 +1,15 @@
 // Where the flags of findings are placed.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { flagSize, placeFlags } from '../../../../webview/draw/placeFlags.ts';
 
 const rows = Array.from({ length: 20 }, (_, key) => ({ key, kind: 'tasks' as const, y: key * 16, height: 16, barTop: 2, barHeight: 12 }));
 const scale = { fromNs: 0, nsPerPixel: 1, width: 200, height: 100, scrollTop: 0, rows };
 
-it('flags never overlap, and the first three always have room', () => {
+it('flags never overlap, and the first three always have room', async () => {
   const anyFlag = fc.tuple(fc.nat(200), fc.nat(4)).map(([atNs, key]) => ({ fromNs: atNs, toNs: atNs, rowKeys: [key] }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyFlag, { size: 'medium' }), (flags) => {
       const places = placeFlags(flags, rows, scale);
       expect(places.slice(0, 3)).not.toContain(null);

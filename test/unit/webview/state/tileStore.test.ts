@@ -1,6 +1,6 @@
 // The tile store: one request at a time, for more than is visible, while the previous tile is still shown.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Tile, TileRequest } from '../../../../src/layout/geometry.ts';
 import { covers, createTileStore, quantize, requestFor, type Viewport } from '../../../../webview/state/tileStore.ts';
@@ -28,8 +28,8 @@ describe('createTileStore', () => {
     expect(requestFor({ ...viewport, nsPerPixel: 3 })).toEqual({ fromNs: 0, toNs: 3000, firstRow: 3, endRow: 27, nsPerPixel: 2 });
   });
 
-  it('property: never requests a coarser resolution than is shown', () => {
-    fc.assert(
+  it('property: never requests a coarser resolution than is shown', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-3, max: 1e9, noNaN: true }), (nsPerPixel) => {
         expect(quantize(nsPerPixel)).toBeLessThanOrEqual(nsPerPixel);
         expect(quantize(nsPerPixel)).toBeGreaterThan(nsPerPixel / 2);

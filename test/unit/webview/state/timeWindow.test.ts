@@ -1,6 +1,6 @@
 // Panning and zooming of the visible time range.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   clampWindow,
@@ -23,8 +23,8 @@ const slack = 1e-3;
 const isWithin = ({ fromNs, toNs }: TimeWindow): boolean => fromNs >= bounds.fromNs - slack && toNs <= bounds.toNs + slack && toNs > fromNs;
 
 describe('timeWindow', () => {
-  it('property: stays within the run after panning, zooming and fitting', () => {
-    fc.assert(
+  it('property: stays within the run after panning, zooming and fitting', async () => {
+    await fc.assert(
       fc.property(
         windows,
         fc.double({ min: 0.01, max: 100, noNaN: true }),
@@ -38,8 +38,8 @@ describe('timeWindow', () => {
     );
   });
 
-  it('property: zooming keeps the time under the pointer in place', () => {
-    fc.assert(
+  it('property: zooming keeps the time under the pointer in place', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1, noNaN: true }), fc.double({ min: 0.1, max: 1, noNaN: true }), (part, factor) => {
         const window = { fromNs: 4e8, toNs: 6e8 };
         const atNs = window.fromNs + part * spanOf(window);
@@ -54,8 +54,8 @@ describe('timeWindow', () => {
     expect(revealInterval(window, { fromNs: 200, toNs: 300 }, bounds)).toBe(window);
   });
 
-  it('property: revealing a hidden interval keeps the zoom level', () => {
-    fc.assert(
+  it('property: revealing a hidden interval keeps the zoom level', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 9e8, noNaN: true }), (fromNs) => {
         const window = { fromNs: 1e8, toNs: 2e8 };
         const shown = revealInterval(window, { fromNs, toNs: fromNs + 1e6 }, bounds);
@@ -74,8 +74,8 @@ describe('timeWindow', () => {
 });
 
 describe('zoomToInterval', () => {
-  it('makes any interval fit, and fill at least a tenth of the view', () => {
-    fc.assert(
+  it('makes any interval fit, and fill at least a tenth of the view', async () => {
+    await fc.assert(
       fc.property(windows, windows, (window, interval) => {
         const share = spanOf(interval) / spanOf(zoomToInterval(window, interval, bounds));
         return share >= 0.1 - slack && share <= 1 + slack;
