@@ -79,7 +79,8 @@ async function buildForNode(name, input) {
     external: ['vscode'],
     platform: 'node',
     format: 'cjs',
-    // A terminal loads `enter` into any version of Node.
+    // A terminal loads `enter` into any version of Node.js. The others run in the editor's Node.js and in that of the traced program,
+    // or say that this one is too old.
     target: name === 'enter' ? 'node8' : 'node20',
     // npm links the command to this file.
     banner: name === 'cli' ? { js: '#!/usr/bin/env node' } : {},

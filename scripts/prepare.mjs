@@ -1,5 +1,4 @@
-// The script `prepare` of npm: builds dist/ for `npm pack` and for an installation from Git or from a folder. It runs on Node.js 20 as well.
-// After an installation in a developer's clone, it also gives the npm scripts a supported Node.js if the developer's own is too old.
+// The script `prepare` of npm: builds dist/ for `npm pack` and for an installation from Git or from a folder.
 
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -25,10 +24,6 @@ const isNpmClone = basename(root).startsWith('git-clone') && basename(dirname(ro
 const isInstallInClone = isNpmClone && project !== undefined && basename(project) === basename(root);
 /** `npm start` and `npm test` build anyway. */
 const isCleanInstall = command === 'ci' && project === root;
-const isInstallForDevelopment =
-  ['ci', 'install'].includes(command) && project === root && !isNpmClone && existsSync('src') && existsSync('node_modules/vitest');
-
-if (isInstallForDevelopment) (await import('./installing/ensureNodes.mjs')).replaceOldNode();
 
 // The package contains this script, but no sources.
 if (existsSync('src') && !isInstallInClone && !isCleanInstall) {

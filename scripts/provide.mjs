@@ -4,9 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { ensureBrokers } from './installing/ensureBrokers.mjs';
 import { ensureChromium } from './installing/ensureChromium.mjs';
-import { ensureNode, ensureOtherNodes } from './installing/ensureNodes.mjs';
+import { ensureOtherNodes } from './installing/ensureNodes.mjs';
 import { ensureVscode } from './installing/ensureVscode.mjs';
-import { provideSnapshot } from './installing/startupSnapshot.mjs';
 import { findOrInstall } from './installing/systemPrograms.mjs';
 
 const tools = (name) =>
@@ -24,7 +23,6 @@ function generatePrismaClient() {
 
 const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureOtherNodes()).map(([major, path]) => [`NODE_${major}`, path])),
-  snapshot: () => provideSnapshot(ensureNode(26)),
   loaders: () => tools('loaders'),
   frameworks: () => tools('frameworks'),
   libraries: () => tools('libraries'),

@@ -107,10 +107,10 @@ async function runRow(node, row, env, provided) {
   return results;
 }
 
-/** The soak test `nodes` runs any suite on the other versions of Node.js, which can't start from the snapshot of version 24. */
+/** The soak test `nodes` runs any suite on the other versions of Node.js. */
 function withNeedsOfNode(suite) {
   const usesOthers = { ...process.env, ...suite.env }.TEST_OTHER_NODES === 'true';
-  return { ...suite, needs: [...suite.needs, usesOthers ? 'nodes' : 'snapshot'] };
+  return usesOthers ? { ...suite, needs: [...suite.needs, 'nodes'] } : suite;
 }
 
 function failed(error) {
@@ -127,7 +127,7 @@ async function runAll() {
   const { positionals, values } = parseArgs({ allowPositionals: true, options: { 'own-suites': { type: 'boolean' } } });
   const rows = selectSuites(positionals).map((row) => row.filter(({ name }) => !isPathLeftOut(`${name}/`)));
   if (leftOutPaths.length > 0) console.log(`Left out on this platform (test/skips.md): ${leftOutPaths.join(', ')}`);
-  // The expected outputs are those of Node.js 24, and code-server needs that version too.
+  // The expected outputs are those of Node.js 26.
   const node = ensureNode(26);
   process.env.PATH = [folderWithOnly(node), process.env.PATH].join(delimiter);
   const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };

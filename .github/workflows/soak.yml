@@ -37,7 +37,7 @@ jobs:
     runs-on: ubuntu-latest
     # Some soak tests install packages of Debian as root, and create namespaces and control groups.
     container:
-      image: node:24-trixie
+      image: node:26-trixie
       options: --privileged --init --cgroupns=host
     timeout-minutes: 180
     steps:

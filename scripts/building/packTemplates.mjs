@@ -1,7 +1,7 @@
 // Packs the templates into dist/, from where projects are created: their list, their text files, and their pictures.
 
 import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
 const labs = ['threads', 'messages', 'agreement', 'cloud'];
@@ -32,12 +32,10 @@ function readShared(path, source) {
   return readdirSync(source).map((name) => readFile(`${path}/${name}`, join(source, name)));
 }
 
-/** Relative paths with `/`. The first releases of Node.js 20 can't list folders recursively. */
+/** Relative paths with `/`. */
 function listFiles(folder) {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    if (entry.isDirectory()) return listFiles(join(folder, entry.name)).map((path) => `${entry.name}/${path}`);
-    return entry.isFile() ? [entry.name] : [];
-  });
+  const files = readdirSync(folder, { withFileTypes: true, recursive: true }).filter((entry) => entry.isFile());
+  return files.map(({ parentPath, name }) => relative(folder, join(parentPath, name)).replaceAll(sep, '/'));
 }
 
 function packTemplate(id) {

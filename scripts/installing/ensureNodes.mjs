@@ -1,5 +1,4 @@
 // Provides a version of Node.js: the running one if it fits, else conda-forge's build, and a copy from npm as the last resort.
-// It runs on Node.js 20 as well.
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
@@ -13,7 +12,7 @@ const fileName = process.platform === 'win32' ? 'node.exe' : 'node';
 
 /**
  * The versions of conda-forge's package `nodejs`. Those of the copies from npm are in the lock files below test/packages/nodes.
- * Node.js 22 and 24 have the older internals. Node.js 26 is for the newer ones, which no build of conda-forge has yet.
+ * No build of conda-forge has the internals of the current Node.js 26 yet. Node.js 20 is for the tests of an unsupported version.
  */
 const condaVersions = { 20: '20.20.2', 22: '22.19.0', 24: '24.16.0' };
 const condaPlatforms = {
@@ -113,9 +112,9 @@ export function ensureNode(major) {
   throw new Error(`NODE_${major} must be the path of a Node.js ${major}, but ${configured} is ${found ?? 'no Node.js'}.`);
 }
 
-/** Returns the paths of the versions besides 24 that the tests run programs on, by major version. @type {() => Record<number, string>} */
+/** Returns the paths of the versions besides 26 that the tests run programs on, by major version. @type {() => Record<number, string>} */
 export function ensureOtherNodes() {
-  return { 22: ensureNode(22), 26: ensureNode(26) };
+  return { 22: ensureNode(22), 24: ensureNode(24) };
 }
 
 /** Creates or replaces the command `node` in a folder. Only administrators may create links on Windows. @type {(node: string, folder: string) => void} */
@@ -133,24 +132,4 @@ export function folderWithOnly(node) {
   const folder = join(root, 'build/nodes/links', node.replace(/\W+/g, '_').slice(-120));
   linkNode(node, folder);
   return folder;
-}
-
-/** The same range as `canBeTraced` in src/host/nodes/nodeVersion.ts, which Node.js 20 can't import. @type {(version: string) => boolean} */
-export function isSupported(version) {
-  const [major, minor] = version.split('.').map(Number);
-  return major >= 24 || (major === 22 && minor >= 18);
-}
-
-/** If the running Node.js is too old, puts a supported one into node_modules/.bin, where npm scripts find it first. @type {() => void} */
-export function replaceOldNode() {
-  if (isSupported(process.versions.node)) return;
-  console.error(
-    `Node.js ${process.versions.node} is too old for this project, so its npm scripts get Node.js 24. Your "node" stays as it is.`,
-  );
-  try {
-    linkNode(ensureNode(24), join(root, 'node_modules/.bin'));
-  } catch (error) {
-    console.error(error.message);
-    process.exitCode = 1;
-  }
 }

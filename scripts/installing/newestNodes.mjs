@@ -17,7 +17,7 @@ export function newestOf(versions, major) {
 
 /** The name of the package that has the executable for this machine. @type {() => string} */
 function findPackage() {
-  const { packages } = JSON.parse(readFileSync(join(root, 'test/packages/nodes/24/package-lock.json'), 'utf8'));
+  const { packages } = JSON.parse(readFileSync(join(root, 'test/packages/nodes/26/package-lock.json'), 'utf8'));
   const name = packages[`node_modules/on-${process.platform}-${process.arch}`]?.name;
   if (name === undefined) throw new Error(`npm has no copy of Node.js for ${process.platform} on ${process.arch}.`);
   return name;

@@ -3,9 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { isSupported } from '../../scripts/installing/ensureNodes.mjs';
 import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
-import { canBeTraced } from '../../src/host/nodes/nodeVersion.ts';
 
 const root = join(import.meta.dirname, '../..');
 const readJson = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8'));
@@ -38,13 +36,6 @@ it('each copy of Node.js from npm has a checksum', () => {
 });
 
 it('the scripts fall back to the same copy of Node.js as the product', () => {
-  const locked = readJson('test/packages/nodes/24/package-lock.json').packages[`node_modules/on-${process.platform}-${process.arch}`];
+  const locked = readJson('test/packages/nodes/26/package-lock.json').packages[`node_modules/on-${process.platform}-${process.arch}`];
   expect(locked).toMatchObject(nodeBuild!);
 });
-
-it.each(['20.20.2', '22.17.1', '22.18.0', '23.11.0', '24.0.0', '26.10.0'])(
-  'the scripts and the product agree about Node.js %s',
-  (version) => {
-    expect(isSupported(version)).toBe(canBeTraced(version));
-  },
-);

@@ -12,7 +12,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
     yield { text: `The sample of npm start on Node.js ${version}`, hasPassed: code === 0 };
   }
   const env = Object.fromEntries(newest.map(({ major, path }) => [`NODE_${major}`, path]));
-  // The first tier runs on Node.js 24, and the soak test `nodes` on the others.
+  // The first tier runs on Node.js 26, and the soak test `nodes` on the others.
   yield await runSuites([], env);
   const { code, stdout } = await watchRun(process.execPath, ['test/soak/run.ts', 'nodes'], undefined, env);
   yield { text: stdout.trim(), hasPassed: code === 0 };

@@ -15,11 +15,11 @@ export const nodes: readonly TestedNode[] =
   process.env.TEST_OTHER_NODES === 'true'
     ? [
         { version: '22', path: pathIn('NODE_22') },
-        { version: '26', path: pathIn('NODE_26') },
+        { version: '24', path: pathIn('NODE_24') },
       ]
     : [{ version: '26', path: process.execPath }];
 
-function pathIn(variable: 'NODE_22' | 'NODE_26'): string {
+function pathIn(variable: 'NODE_22' | 'NODE_24'): string {
   const path = process.env[variable];
   if (path !== undefined && path !== '') return path;
   throw new Error(`${variable} is not set. Run the tests with npm test, or set it to the path of that Node executable.`);

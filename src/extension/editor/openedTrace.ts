@@ -117,7 +117,7 @@ export class OpenedTrace implements vscode.CustomDocument {
       this.#worker = null;
       this.#handleMessage({ kind: 'unreadable', code: 'READER_FAILED', message: why });
     };
-    worker.on('error', (error) => onExit(error.message));
+    worker.on('error', (error: Error) => onExit(error.message));
     worker.on('exit', (code) => onExit(vscode.l10n.t('The trace reader exited unexpectedly with code {0}.', code)));
     this.#read().catch((error: unknown) => {
       this.#handleMessage({ kind: 'unreadable', code: 'INPUT_MISSING', message: error instanceof Error ? error.message : String(error) });

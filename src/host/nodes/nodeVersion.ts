@@ -64,7 +64,7 @@ function readNodeVersion(path: string): NodeInUse {
     const found = result.stdout.split('\n', 1)[0] ?? '';
     throw new HostError(
       'NODE_NOT_USABLE',
-      `${path} is not Node.js: expected a version such as v24.0.0, found ${JSON.stringify(found.slice(0, 60))}`,
+      `${path} is not Node.js: expected a version such as v26.0.0, found ${JSON.stringify(found.slice(0, 60))}`,
     );
   }
   return { path, version };

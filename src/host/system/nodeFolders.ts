@@ -20,7 +20,9 @@ const managers = [
 const installers: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   // Homebrew on both processors, which links only its newest version into `bin`; the official package; MacPorts.
   darwin: [
-    ...['/opt/homebrew', '/usr/local'].flatMap((root) => ['', '/opt/node@24', '/opt/node@22'].map((keg) => `${root}${keg}/bin`)),
+    ...['/opt/homebrew', '/usr/local'].flatMap((root) =>
+      ['', '/opt/node@26', '/opt/node@24', '/opt/node@22'].map((keg) => `${root}${keg}/bin`),
+    ),
     '/opt/local/bin',
   ],
   win32: ['$ProgramFiles/nodejs', '~/scoop/apps/nodejs/current', '~/scoop/apps/nodejs-lts/current'],

@@ -72,7 +72,7 @@ function instrumentOnly({ source, path, url, format }: SourceFile, dependencies:
 
 function prepareTypeScript(file: SourceFile, dependencies: PrepareDependencies): ModuleSource | undefined {
   const { source, path, url } = file;
-  if (process.features.typescript === 'transform' && !isJsxFile(path)) return prepareTransformed(file, dependencies);
+  if (transformsTypes() && !isJsxFile(path)) return prepareTransformed(file, dependencies);
   const declared = declaredFormat(file.format);
   const plan = dependencies.planTypeScript(source, path, declared);
   if (plan?.compiled !== undefined) return instrumentCompiled(plan.compiled, plan.format, file, dependencies);
@@ -81,6 +81,11 @@ function prepareTypeScript(file: SourceFile, dependencies: PrepareDependencies):
   if (code === undefined && !isJsxFile(path)) return undefined;
   // Node.js would detect another format in the edited source.
   return { source: code ?? source, format: format === 'unambiguous' ? file.format : `${format}-typescript` };
+}
+
+/** Node.js 22 and 24 have the option `--experimental-transform-types`. The types of Node.js 26 don't know it. */
+function transformsTypes(): boolean {
+  return String(process.features.typescript) === 'transform';
 }
 
 /** Instruments the JavaScript that `--experimental-transform-types` produces. Syntax errors are left for Node to report. */
@@ -125,7 +130,8 @@ let isWarned = false;
  */
 function transformTypes(source: string, url: string): string | undefined {
   try {
-    const transformed = withoutWarnings(() => stripTypeScriptTypes(source, { mode: 'transform', sourceMap: true, sourceUrl: url }));
+    const options: object = { mode: 'transform', sourceMap: true, sourceUrl: url };
+    const transformed = withoutWarnings(() => stripTypeScriptTypes(source, options));
     if (!isWarned) attempt(emitNodeWarning);
     isWarned = true;
     return transformed;

@@ -70,7 +70,7 @@ async function countLinks(node: string, level: 'full' | 'watch', counts: Counts,
 it.for(
   nodes
     .flatMap((node) => (['full', 'watch'] as const).map((level) => ({ ...node, level })))
-    .filter(({ version, level }) => byEffort(version === '24' || (version === '22' && level === 'watch'), true)),
+    .filter(({ version, level }) => byEffort(version === '26' || (version === '22' && level === 'watch'), true)),
 )('no recorded link is wrong on Node.js $version at level $level @variant %#', async ({ path, version, level }) => {
   const counts = { recorded: 0, presumed: 0, unknown: 0, wrongRecorded: 0, wrongPresumed: 0 };
   const basesOfBound = new Set<string | undefined>();

@@ -13,7 +13,7 @@ require('./required.cjs');
 require('./required.mjs');
 import('./imported.mjs');`;
 
-it.each([{ version: '24', path: process.execPath }, ...nodes])('only an import has attributes on Node $version', async ({ path }) => {
+it.each([{ version: '26', path: process.execPath }, ...nodes])('only an import has attributes on Node $version', async ({ path }) => {
   const cwd = makeFolder();
   for (const name of ['required.cjs', 'required.mjs', 'imported.mjs']) writeFileSync(join(cwd, name), '');
   const { stdout } = await run(path, ['--conditions=import', '--conditions=require', '-e', program], { cwd });

@@ -43,7 +43,7 @@ export async function ensureArmNode(): Promise<string> {
   if (process.platform !== 'linux' || process.arch !== 'x64') throw new Error('The soak test arm needs Linux on x64.');
   await ensureEmulator();
   const { installNode } = await importScript<{ installNode(major: number, platform: string): string }>('installing/ensureNodes.mjs');
-  return installNode(24, 'linux-arm64');
+  return installNode(26, 'linux-arm64');
 }
 
 async function ensureEmulator(): Promise<void> {

@@ -49,5 +49,5 @@ export function exploreAndReplay(cwd: string, args: readonly string[], replays: 
 /** The paths of the supported versions of Node.js, by major version. */
 export async function findNodes(): Promise<Readonly<Record<number, string>>> {
   const { ensureOtherNodes } = await import(new URL('../../../scripts/installing/ensureNodes.mjs', import.meta.url).href);
-  return { ...ensureOtherNodes(), 24: process.execPath };
+  return { ...ensureOtherNodes(), 26: process.execPath };
 }

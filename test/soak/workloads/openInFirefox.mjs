@@ -43,6 +43,7 @@ async function readPage() {
   await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
   const canvas = document.querySelector('.timeline canvas');
   const pixels = new Uint32Array(canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.buffer);
+  // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text counts
   return JSON.stringify({ text: document.body.innerText, colors: new Set(pixels).size });
 }
 

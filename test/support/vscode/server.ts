@@ -3,8 +3,8 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, delimiter, join, resolve } from 'node:path';
-import { ensureNode, folderWithOnly } from '../../../scripts/installing/ensureNodes.mjs';
+import { basename, join, resolve } from 'node:path';
+import { ensureNode } from '../../../scripts/installing/ensureNodes.mjs';
 import { freePort } from '../freePort.ts';
 
 export const root = resolve(import.meta.dirname, '../../..');
@@ -168,7 +168,6 @@ function environmentIn(home: string): NodeJS.ProcessEnv {
   const { NODE_OPTIONS: _, VITEST: _vitest, ...env } = process.env;
   return {
     ...env,
-    PATH: [folderWithOnly(ensureNode(codeServerMajor)), process.env.PATH].join(delimiter),
     HOME: home,
     XDG_CONFIG_HOME: home,
     XDG_DATA_HOME: home,

@@ -11,8 +11,7 @@ const declaration = /<(?:meta[^>]+charset|\?xml[^>]+encoding)\s*=\s*["']?(?!utf-
 export function bodyText({ body, contentType }: Pick<Result, 'body' | 'contentType'>): string | undefined {
   try {
     const decoder = new TextDecoder(charsetOf(new MIMEType(contentType ?? ''), body), { fatal: true });
-    // Without `stream`, Node.js 22 decodes Windows-1252 as Latin-1.
-    return decoder.decode(body, { stream: true }) + decoder.decode();
+    return decoder.decode(body);
   } catch {
     // The type is missing, or its charset is unknown or wrong.
     return isUtf8(body) ? body.toString().replace(/^\ufeff/, '') : undefined;

@@ -36,8 +36,8 @@ export function temporaryFile(extension: string, content?: string | Buffer): str
   return path;
 }
 
-// Otherwise, each run would parse all root certificates. Node.js 24 has this function from 24.5 on.
-tls.setDefaultCACertificates?.([]);
+// Otherwise, each run would parse all root certificates.
+tls.setDefaultCACertificates([]);
 export const trusted = createCertificate();
 export const commandLine = [process.execPath, join(import.meta.dirname, '../../src/main.ts'), '--ca', temporaryFile('.pem', trusted.cert)];
 

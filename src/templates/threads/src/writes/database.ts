@@ -1,5 +1,6 @@
 // Accounts in SQLite, with delayed answers, as if the database were on another machine.
 
+import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createDelays } from '../faults.ts';
 import { type Run, record } from '../history.ts';
@@ -8,8 +9,7 @@ export type Database = ReturnType<typeof openDatabase>;
 
 /** The `id` of an update serves only the history. */
 export function openDatabase(run: Run) {
-  // Loaded only when needed, because Node.js 22 prints a warning for it.
-  const sqlite = new (process.getBuiltinModule('node:sqlite').DatabaseSync)(':memory:');
+  const sqlite = new DatabaseSync(':memory:');
   sqlite.exec('CREATE TABLE accounts (account INTEGER PRIMARY KEY, balance INTEGER NOT NULL)');
   const balanceOf = (account: number) =>
     Number(sqlite.prepare('SELECT balance FROM accounts WHERE account = ?').get(account)?.balance ?? 0);
