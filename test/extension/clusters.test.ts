@@ -367,7 +367,7 @@ describe('a simulated cluster', () => {
     ])
       timeline.send({ kind: 'takeStep', request });
     await w.vscode.window.tabGroups.close(w.findTab(trace));
-    expect(String(steps.stdin.read())).toBe('lose 3\ncrash start1\nwait 100ms\nquit \n');
+    expect(String(steps.stdin.read(steps.stdin.readableLength))).toBe('lose 3\ncrash start1\nwait 100ms\nquit \n');
     steps.end({ file: 'saved', trace, nowMs: 339, failure: 'two leaders' });
     await done;
     expect([w.result().text, w.contexts.timelineInPanel]).toEqual([expect.stringMatching(/This run fails.*two leaders/s), true]);

@@ -55,13 +55,13 @@ it('selects the evidence of a problem and the calls at a line, and opens their s
 });
 
 it('shows the picture of a problem that the editor selects', async () => {
-  const w = await openRun('wrong');
+  const w = await openRun('nowhere');
   await w.execute('showFindings');
-  const [rejection] = w.vscode.languages.getDiagnostics(w.uri('wrong.ts'));
+  const [[, [error]]] = w.vscode.languages.getDiagnostics();
   const allLanes = page.getByRole('button', { name: 'All lanes' });
   await press('Overview');
   await allLanes.waitFor({ state: 'hidden' });
-  await w.execute('showFinding', ...JSON.parse(decodeURIComponent(rejection.code.target.query)));
+  await w.execute('showFinding', ...JSON.parse(decodeURIComponent(error.code.target.query)));
   await expect.poll(() => allLanes.isVisible()).toBe(true);
 });
 

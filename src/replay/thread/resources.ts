@@ -152,7 +152,7 @@ export class Resources {
     const resource = this.#find(asyncId) ?? this.#unknown(time, asyncId);
     const { type } = resource;
     const idleNs = time - thread.nowNs;
-    const isBeforeEntry = thread.entry === 'ahead' && type.kind === 'tick' && thread.stack.task === thread.root;
+    const isBeforeEntry = thread.mayBeBeforeEntry && type.kind === 'tick';
     if (isBeforeEntry || (type.nests && !thread.hasLeftEntry)) thread.nowNs = time;
     else thread.beginOnEmptyStack(time, type.life !== 'queued' || type.kind === 'immediate');
     if (resource.task >= 0 && thread.stack.find(resource.task) >= 0) {
@@ -226,7 +226,7 @@ export class Resources {
     const thread = this.#thread;
     thread.nowNs = time;
     const resource = this.#find(asyncId);
-    if (resource === undefined || resource.task < 0) return;
+    if (resource === undefined || resource.task < 0) return thread.endStartCallback();
     const at = thread.stack.find(resource.task);
     if (at < 0) return;
     thread.unwindTo(at + 1);

@@ -50,8 +50,11 @@ export class ThreadTasks {
   #occupiedBeforeNs = 0;
   /** The task of the top-level code; −1 before the thread's header. */
   root = -1;
-  /** After the observation `moduleEntry`: whether the reactions of the loader, in which the module runs, are ahead, running or paused. */
-  entry: 'ahead' | 'running' | 'paused' | undefined;
+  /**
+   * The state of a worker's ES module, after the observation `moduleEntry`. It runs in the callback that starts the worker, or in reactions
+   * of the loader, which are `due` once that callback has returned.
+   */
+  entry: 'ahead' | 'due' | 'running' | 'paused' | undefined;
 
   constructor(rows: RunRows) {
     this.texts = rows.texts;
@@ -330,7 +333,16 @@ export class ThreadTasks {
 
   /** Whether the top-level code is on the stack only because its end has no record. */
   get hasLeftEntry(): boolean {
-    return this.entry === 'paused' && this.stack.task === this.root;
+    return (this.entry === 'paused' || this.entry === 'due') && this.stack.task === this.root;
+  }
+
+  get mayBeBeforeEntry(): boolean {
+    return (this.entry === 'ahead' || this.entry === 'due') && this.stack.task === this.root;
+  }
+
+  /** Takes the end of a callback whose start has no record. */
+  endStartCallback(): void {
+    if (this.entry === 'ahead') this.entry = 'due';
   }
 
   /**

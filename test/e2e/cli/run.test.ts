@@ -232,7 +232,7 @@ describe('run, when recording fails', () => {
     for (const [node, found] of [
       ['./old-node', 'Node.js 18.20.0 (./old-node) is not supported: expected 22.18'],
       ['./no-node', "./no-node can't be started as Node.js: no such file or folder (ENOENT)"],
-      ['/bin/echo', '/bin/echo is not Node.js: expected a version such as v24.0.0, found "'],
+      ['/bin/echo', '/bin/echo is not Node.js: expected a version such as v26.0.0, found "'],
     ] as const) {
       const { stdout, stderr, code } = await runCliHere(folder, 'run', '--node', node, 'app.mjs');
       expect([stdout, code, stderr.split('\n').length]).toEqual(['', 125, 2]);

@@ -59,7 +59,8 @@ it('accuses a route only if two requests at once end worse, and says why it has 
 
   // The trace has the same findings, and none for the failures that the copies have provoked.
   const checked = JSON.parse((await launchHere(cwd, ['check', '--json', report.trace])).stdout);
-  expect(checked.findings).toEqual(report.findings);
+  // A search does not list overlaps without a sign of harm, and which of those occur depends on the timing.
+  expect(checked.findings.filter(({ isUnproven }) => !isUnproven)).toEqual(report.findings);
   expect(checked.missing.join()).toContain('only races were looked for');
   expect(observationsOf(loadTrace(report.trace).trace, 'trialStep').map(({ step }) => step)).toContain('completed');
 });

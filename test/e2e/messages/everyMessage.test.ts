@@ -26,9 +26,14 @@ it.each(seeds)('no message is missing if only one side sends, or a node is kille
   expectEveryMessage(await generatePairs(each)),
 );
 
-it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', async (each) =>
-  expectEveryMessage((await generatePairs(each)).filter(({ transport }) => transport === 'workerMessage')),
-);
+it.each([
+  { diesAfter: 4, bursts: [[2], [2], [0], [2], [1], [0], [0]], isNamed: false, pauseMs: 0 },
+  { diesAfter: 6, bursts: [[1], [2, 0], [0, 0], [1, 1, 0]], isNamed: true, pauseMs: 10 },
+])('no message is missing if a handler of postMessageToThread kills the process @variant %#', ({ diesAfter, bursts, ...options }) => {
+  const host = { bursts: [], answers: false, diesAfter };
+  const guest = { bursts, answers: false, diesAfter: 0 };
+  return expectEveryMessage([{ transport: 'workerMessage', hasWorker: true, host, guest, ...options }]);
+});
 
 it('a request of HTTP/2 arrives in the trace if the server reads it after its client is gone', async () => {
   const { trace: file, stdout } = await record(['--level=full', 'nodes/resetHttp2.mjs'], { node: process.execPath });

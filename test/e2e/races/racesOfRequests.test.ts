@@ -111,7 +111,7 @@ it('finds no race between a test and a request that it has sent', async () => ex
 it('gives the cycles without a sign of harm one line in the summary', async () => {
   const stream = new PassThrough();
   reportRun({ trace: (await run()).trace, stillRunning: [], failure: null }, null, false, stream);
-  const summary = String(stream.read());
+  const summary = String(stream.read(stream.readableLength));
   expect(summary).toContain('Calls overlapped in a database at 1 line, with no sign of harm');
   expect(summary).not.toContain(`main.mjs:${lineOf('quiet')}`);
 });

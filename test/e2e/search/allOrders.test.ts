@@ -1,6 +1,6 @@
 // `explore --all`, and the outcomes of every search. Long because its tables have a small program for each kind of state.
 
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -329,7 +329,9 @@ it('continues from its saved state, but not after a change of the program', asyn
 
 it('does not continue after a change of a file above the current folder', async () => {
   const source = "require('../lib.cjs'); for (const name of 'abc') setTimeout(() => console.log(name));";
-  const project = makeFolder({ 'package.json': '{}', 'lib.cjs': '', 'app/app.cjs': source });
+  const project = makeFolder({ 'package.json': '{}', 'lib.cjs': '' });
+  mkdirSync(join(project, 'app'));
+  writeFileSync(join(project, 'app/app.cjs'), source);
   const explore = (...options) => launchHere(join(project, 'app'), ['explore', '--all', '--json', ...options, 'app.cjs']);
   const { state } = JSON.parse((await explore('--runs=2')).stdout);
   appendFileSync(join(project, 'lib.cjs'), '\n');

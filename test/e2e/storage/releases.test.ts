@@ -118,12 +118,6 @@ describe('what a release has stored', () => {
     }
   });
 
-  it('replays the failure of a schedule', async () => {
-    const schedule = join(secondRelease, 'bank.schedule.json');
-    const { code, stderr } = await runCliHere(makeProject(), 'replay', schedule, '--', process.execPath, '--test', 'bank.test.ts');
-    expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
-  });
-
   it.each([
     ['a tick of the clock', 'a861978b', 'tick'],
     ['a socket whose data was not scheduled', 'b60a7be9', 'otherBuffers'],

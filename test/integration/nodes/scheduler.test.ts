@@ -1,7 +1,10 @@
 // The scheduler replaces internals of the event loop that differ between the versions of Node.js.
 
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
+import { releasesFolder, secondRelease } from '../../support/releases.ts';
 import { withConformanceProgram } from '../../support/scheduledRuns.ts';
 import { makeFolder, runCli } from '../../unit/cli/commandLine.ts';
 
@@ -33,4 +36,12 @@ await fs.writeFile('a', 'old');
 console.log((await Promise.all([fs.readFile('a', 'utf8'), fs.writeFile('a', 'new')]))[0] || 'empty');`;
   const { isComplete, outcomes } = await exploreAll(path, source);
   expect(isComplete).toBe(outcomes.some(({ output }) => output[0] === 'empty'));
+});
+
+it('a stored schedule with the steps of writeFile replays on the version of Node.js that it was recorded with', async () => {
+  const cwd = makeFolder();
+  cpSync(join(releasesFolder, 'programs'), cwd, { recursive: true });
+  const { path } = nodes.find(({ version }) => version === '24');
+  const { code, stderr } = await runCli(cwd, 'replay', join(secondRelease, 'bank.schedule.json'), '--', path, '--test', 'bank.test.ts');
+  expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
 });

@@ -25,6 +25,11 @@ function withoutAlignment(command: string, text: string): string {
   return command.startsWith('trace-concurrency flows ') ? text.replaceAll(/(?<=\w) {2,}/g, '  ') : text;
 }
 
+/** On a busy machine, the headline of a run also has this time. */
+function withoutCpuWait(text: string): string {
+  return text.replace(/, of which [\d.]+ m?s went into waiting for a CPU: .*(?=\.$)/m, '');
+}
+
 const tutorials = readdirSync(tutorialsFolder).filter((name) => name.endsWith('.md'));
 const needsRedis = (name: string): boolean => readFileSync(join(tutorialsFolder, name), 'utf8').includes('$ redis-server');
 
@@ -40,7 +45,7 @@ async function checkTutorial(name: string): Promise<void> {
   const steps = stepsOf(withOwnPorts(readFileSync(join(tutorialsFolder, name), 'utf8')));
   expect(steps.map(({ kind }) => kind)).toContain('command');
   for await (const { command, shown, printed } of follow(steps, folder))
-    expect(withoutAlignment(command, printed), command).toMatch(patternOf(withoutAlignment(command, shown)));
+    expect(withoutAlignment(command, withoutCpuWait(printed)), command).toMatch(patternOf(withoutAlignment(command, shown)));
 }
 
 it('an output with another source line, exit code or word does not match', () => {

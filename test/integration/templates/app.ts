@@ -56,7 +56,7 @@ export const appPictures: Readonly<Record<string, Picture>> = {
     ],
   },
   fetch: {
-    ends: [/sent POST .* @ main.ts: .*fetchAll/, /received 429 .* @ main.ts: .*fetchAll/],
+    ends: [/sent POST .* @ main.ts: .*fetchWithProgress/, /received 429 .* @ main.ts: .*fetchWithProgress/],
     lines: [
       [/: POST \/orders\/search/, 5],
       [/>>.*: .*429/, 1],

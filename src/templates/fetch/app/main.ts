@@ -6,10 +6,10 @@ import { channel } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { formatRequests } from '../src/cli/fetchCommand.ts';
-import { formatCounts, showProgress } from '../src/cli/progress.ts';
+import { fetchWithProgress } from '../src/cli/fetchWithProgress.ts';
+import { formatCounts } from '../src/cli/progress.ts';
 import { exportFile } from '../src/export/export.ts';
 import { selectRows } from '../src/export/fields.ts';
-import { fetchAll, type Status } from '../src/fetchAll.ts';
 import { openInput } from '../src/input/open.ts';
 import { hasFailures } from '../src/outcomes.ts';
 import { Store } from '../src/storage/store.ts';
@@ -28,12 +28,12 @@ async function runJob(origin: string, out: string, idempotencyHeader?: string): 
     headers: { 'x-region': '{region}' },
     keepColumns: true,
   });
-  let hideProgress: (() => void) | undefined;
-  const onStart = (current: () => Status): void => {
-    hideProgress = showProgress(current, input.total);
-  };
-  const options = { out, rate: 10, idempotencyHeader, signal: stop.signal, onStart };
-  const status = await fetchAll(input, options).finally(() => hideProgress?.());
+  const status = await fetchWithProgress(input, {
+    out,
+    rate: 10,
+    idempotencyHeader,
+    signal: stop.signal,
+  });
   const selection = { each: 'orders', fields: ['id', 'total.cents'] };
   const rows = selectRows(() => Store.readBatches(out), selection);
   await exportFile(rows, 'results.csv');
