@@ -1,6 +1,6 @@
 // The probes that the program calls: they choose the current level, and catch stack overflows.
 
-import { failedCalls } from '../../base/stackOverflow.ts';
+import { failedCalls, requireStackForLoops } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Probes } from './probes.ts';
 
@@ -13,12 +13,27 @@ type Binary = (id: number, value: unknown) => void;
 type Ternary = (id: number, site: number, value: unknown) => void;
 
 const doNothing = (): void => {};
+/** The id of a coroutine that has started on an almost full stack. Its steps have no records. */
+const unrecordedTask = 0;
 
 /**
- * Only the start of a coroutine can throw, like any call. Any other probe would drop its value, which may be a rejected promise.
+ * Only the start of a coroutine can throw, like any call, if the stack has no room to enter its other probes. Any other probe would drop
+ * its value, which may be a rejected promise.
  * @param watch - `full` if the thread never changes its level
  */
 export function createLevelProbes(recorder: Recorder, full: Probes, watch: WatchProbes): Probes {
+  const starting =
+    (atFull: (site: number) => number, atWatch: (site: number) => number) =>
+    (site: number): number => {
+      try {
+        return recorder.hasFullDetail ? atFull(site) : atWatch(site);
+      } catch (error) {
+        failedCalls.count++;
+        failedCalls.lastError = error;
+        requireStackForLoops();
+        return unrecordedTask;
+      }
+    };
   const unary =
     <Value>(atFull: (value: Value) => void, atWatch: (value: Value) => void) =>
     <T extends Value>(value: T): T => {
@@ -34,6 +49,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
   const binary =
     (atFull: Binary, atWatch: Binary) =>
     <T>(id: number, value: T): T => {
+      if (id === unrecordedTask) return value;
       try {
         if (recorder.hasFullDetail) atFull(id, value);
         else atWatch(id, value);
@@ -46,6 +62,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
   const ternary =
     (atFull: Ternary, atWatch: Ternary) =>
     <T>(id: number, site: number, value: T): T => {
+      if (id === unrecordedTask) return value;
       try {
         if (recorder.hasFullDetail) atFull(id, site, value);
         else atWatch(id, site, value);
@@ -59,6 +76,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
   const resuming =
     (atFull: Binary, atWatch: Binary) =>
     <T>(task: number, value: T): T => {
+      if (task === unrecordedTask) return value;
       try {
         if (recorder.hasFullDetail) atFull(task, value);
         else atWatch(task, value);
@@ -72,6 +90,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
   const ending =
     (step: 'throwing' | 'exiting', atFull: (task: number) => void, atWatch: (task: number) => void) =>
     (task: number): number => {
+      if (task === unrecordedTask) return task;
       try {
         recorder.taskObserver?.[step](task);
         if (recorder.hasFullDetail) atFull(task);
@@ -90,8 +109,8 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     };
   return {
     ...full,
-    e: (site) => (recorder.hasFullDetail ? full.e(site) : watch.e(site)),
-    b: (site) => (recorder.hasFullDetail ? full.b(site) : watch.b(site)),
+    e: starting(full.e, watch.e),
+    b: starting(full.b, watch.b),
     x: ending('exiting', full.x, watch.x),
     c: ending('throwing', full.c, watch.c),
     s: ternary(full.s, watch.s),
