@@ -3,6 +3,7 @@
 import type { ChoicePlan } from '../model/schedule/choices.ts';
 import { intercept } from '../tracer/base/patch.ts';
 import type { Clocks } from './clocks.ts';
+import type { Internals } from './internals.ts';
 import { type ChoosingParts, ChosenOrder } from './loop/chooseOrder.ts';
 import type { Order } from './loop/decision.ts';
 import type { Operation } from './operations.ts';
@@ -11,6 +12,7 @@ import type { Resources } from './sources/resources.ts';
 
 interface Surroundings extends Omit<ChoosingParts, 'onUnordered' | 'ofLoader'> {
   readonly clocks: Clocks;
+  readonly internals: Internals;
   readonly sites: Sites;
   readonly resources: Resources;
 }
@@ -48,6 +50,11 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
   intercept(Math, 'random', (random) => {
     accesses.noteDraw();
     return random();
+  });
+  // Node.js 26 draws without a job if the call is synchronous.
+  intercept(surroundings.internals.binding('crypto'), 'randomFillSync', (fill, self, args) => {
+    logLimit('chance', accesses.line);
+    return Reflect.apply(fill, self, args);
   });
   intercept(process, 'reallyExit', (exit, self, args) => {
     accesses.noteExit();

@@ -134,7 +134,8 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   const checkModules = watchNativeWork(wallClock);
   const onEndless = (): void => endEndlessRun(thread, warm);
   const chosenOrder =
-    accesses && startChoosing({ ...parts, accesses, clocks, sites, resources, log, logLimit, onEndless, afterwards: phases }, choices);
+    accesses &&
+    startChoosing({ ...parts, internals, accesses, clocks, sites, resources, log, logLimit, onEndless, afterwards: phases }, choices);
   syncBuiltinESMExports();
 
   const findLine = accesses && ((): string | undefined => (accesses.hasCodeRun ? accesses.line : undefined));

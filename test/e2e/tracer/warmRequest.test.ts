@@ -57,7 +57,7 @@ it('a warm request takes a known number of wrapper calls, stacks and records @va
   const moreTicks = usual('ticks') - 7;
   expect({ wrappers: usual('wrappers'), stacks: usual('stacks'), records: usual('records') }).toEqual({
     // One of them is `write` of all sockets, because stdout is a pipe.
-    wrappers: 22 + moreTicks,
+    wrappers: 23 + moreTicks,
     stacks: 0,
     records: 40 + 3 * moreTicks,
   });
