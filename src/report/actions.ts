@@ -149,7 +149,7 @@ export function createActions(): ActionOf {
 export function actionOfPart(trace: Trace, { kind, name, location, reason, longest }: TimePart): Action {
   const thread = threadName(trace, longest.thread);
   const isCode = kind === 'run' || kind === 'blocked';
-  const unnamed = isCode ? t('code of Node.js or a library') : thread;
+  const unnamed = isCode ? t('code at an unknown line') : thread;
   const backOff = reason === undefined ? '' : translateText(reason);
   return createActions()(kind, name || unnamed, location, kind === 'blocked' ? thread : backOff);
 }

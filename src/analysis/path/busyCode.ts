@@ -58,7 +58,7 @@ export function timeByCode(trace: Trace, blocks: Iterable<SliceIndex>, fromNs: N
 }
 
 export interface BusyCode {
-  /** Empty for code of Node.js or a library that no function of the user is known to have started. */
+  /** Empty for code that no function of the user is known to have started. */
   readonly name: string;
   readonly location: SourceLocation | null;
   /** The request or test of its longest slice; −1 if unknown. */

@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { createFrameFinder, isSharedStall, packageOfStall } from './stallFrames.ts';
+import { createFrameFinder, packageOfStall, shareOfOthers } from './stallFrames.ts';
 
 /** The stall and the time range must be nearly the same, or the function would be named for other work too. */
 const minShare = 0.8;
@@ -38,5 +38,5 @@ export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nano
   if (Math.min(toNs, end) - Math.max(fromNs, start) < Math.max(toNs - fromNs, end - start) * minShare) return undefined;
   const frames = frameFinderOf(trace)(stall);
   if (library !== undefined) return { name: library.name, location: frames[0]?.location ?? null, isPackage: true };
-  return isSharedStall(trace, stall) ? undefined : frames.find(({ name }) => name !== '');
+  return shareOfOthers(trace, stall) > 0 ? undefined : frames.find(({ name }) => name !== '');
 }

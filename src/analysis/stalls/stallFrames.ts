@@ -39,12 +39,17 @@ const sharesOf = oncePerTrace((trace) => groupByStall(trace, observationsOf(trac
 /** A smaller part can be an error of sampling, and does not change which function to make faster. */
 const minOtherShare = 0.1;
 
-/** Whether other functions than the one of its frames have run for a notable part of a stall. A wait for a CPU stretches all alike. */
+/** The part of a stall in which other functions than the one of its frames have run; 0 if that is not notable. */
+export function shareOfOthers(trace: Trace, stall: SpanIndex): number {
+  const { startNs, endNs } = trace.spans;
+  const share = (sharesOf(trace)(stall).at(0)?.ns ?? 0) / (endNs.at(stall) - startNs.at(stall));
+  return share >= minOtherShare ? share : 0;
+}
+
+/** Whether the other functions alone would be a stall. A wait for a CPU stretches all alike. */
 export function isSharedStall(trace: Trace, stall: SpanIndex): boolean {
   const { startNs, endNs, waitedNs } = trace.spans;
-  const ns = endNs.at(stall) - startNs.at(stall);
-  const share = (sharesOf(trace)(stall).at(0)?.ns ?? 0) / ns;
-  return share >= minOtherShare && share * (ns - waitedNs[stall]) >= defaultThresholds.stallNs;
+  return shareOfOthers(trace, stall) * (endNs.at(stall) - startNs.at(stall) - waitedNs[stall]) >= defaultThresholds.stallNs;
 }
 
 function groupByStall<Row extends Observation<'stallFrame' | 'stallPackage' | 'stallShared'>>(

@@ -41,6 +41,13 @@ export function* timeOfActivities(trace: Trace, spans: readonly SpanIndex[]): Pa
   return parts.list();
 }
 
+/** The tasks that have run for an activity and have ended before it, also those without a source. */
+export function tasksThatRanFor(trace: Trace, span: SpanIndex): readonly TaskIndex[] {
+  const { slice } = stretchesOf(trace);
+  const tasks = new Set(Array.from(stretchesBySpan(trace)(span), (row) => trace.slices.task[slice[row]]));
+  return [...tasks].filter((task) => trace.tasks.settledNs.at(task) <= trace.spans.endNs.at(span));
+}
+
 /** By span: the rows of its stretches. */
 const stretchesBySpan = oncePerTrace((trace) => {
   const { count, slice, fromNs, toNs } = stretchesOf(trace);

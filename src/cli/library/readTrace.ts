@@ -18,7 +18,7 @@ import { replay } from '../../replay/replay.ts';
 import { wholeScope } from '../../viewmodel/statistics/scope.ts';
 import { exportedStep } from '../../viewmodel/swimLanes/exportedStep.ts';
 import { laneContentOf } from '../../viewmodel/swimLanes/swimLaneRows.ts';
-import { createCheckReport, reportFindings } from '../check/checkReport.ts';
+import { type CheckReport, createCheckReport, reportFindings } from '../check/checkReport.ts';
 import { findFlows, reportFlow } from '../flows/flowReport.ts';
 import type * as api from './api.ts';
 import { LibraryError } from './libraryError.ts';
@@ -36,12 +36,13 @@ export function readTrace(path: string, run: RecordedRun = readRecordedRun(path)
       `${path}: expected at most ${maxLoadedRecords} records, found ${records}; record a shorter run`,
     );
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
-  const { damage } = run;
+  let checked: CheckReport | undefined;
+  const check = (): CheckReport => (checked ??= createCheckReport(trace, run.damage, { isBrief: true }));
   return {
     // In Jest, `structuredClone` returns objects of another realm, which `assert.deepEqual` tells from those of the test.
     findings: () => JSON.parse(JSON.stringify([...reportFindings(trace).values()])),
-    verdict: () => createCheckReport(trace, damage, { isBrief: true }).verdict,
-    missing: () => [...createCheckReport(trace, damage, { isBrief: true }).missing],
+    verdict: () => check().verdict,
+    missing: () => [...check().missing],
     tasks: () => rowsOf(trace, 'task', taskLines),
     events: () => rowsOf(trace, 'event', eventLines),
     messages: () => rowsOf(trace, 'message', messageLines, nodeLines),

@@ -4,6 +4,7 @@
 import { createSocket } from 'node:dgram';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
+import files from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import type { Socket } from 'node:net';
 import type { TestContext } from 'node:test';
@@ -67,8 +68,24 @@ function replace(until: AbortSignal, target: object, fakes: object): void {
   until.addEventListener('abort', () => assign(originals));
 }
 
+/** The promises of the calls in progress that read or write a whole file. Node.js does not list those as active resources. */
+function watchWholeFiles(until: AbortSignal): ReadonlySet<unknown> {
+  const pending = new Set<unknown>();
+  for (const name of ['readFile', 'writeFile', 'appendFile'] as const) {
+    const original = files[name];
+    const watched = (...args: unknown[]): Promise<unknown> => {
+      const result: Promise<unknown> = Reflect.apply(original, files, args);
+      pending.add(result);
+      return result.finally(() => pending.delete(result));
+    };
+    replace(until, files, { [name]: watched });
+  }
+  return pending;
+}
+
 /** Calls back each time that nothing has happened for several round trips through the loopback interface. */
 async function whenIdle(until: AbortSignal, idle: () => void): Promise<void> {
+  const fileCalls = watchWholeFiles(until);
   const sockets: Socket[] = [];
   const add = (message: unknown): unknown => sockets.push((message as { socket: Socket }).socket);
   const channels = ['net.client.socket', 'net.server.socket'];
@@ -82,9 +99,10 @@ async function whenIdle(until: AbortSignal, idle: () => void): Promise<void> {
     await timerPromises.setImmediate();
     const resources = process.getActiveResourcesInfo().join();
     // Requests to the thread pool have names such as FSReqPromise, CloseReq and GetAddrInfoReqWrap.
-    if (resources.includes('Req')) await realSleep(1);
+    const usesPool = resources.includes('Req') || fileCalls.size > 0;
+    if (usesPool) await realSleep(1);
     const state = `${resources} ${sockets.map(({ bytesRead }) => bytesRead)}`;
-    quietTrips = state !== before || /Req|Connect|Immediate/.test(resources) ? 0 : quietTrips + 1;
+    quietTrips = state !== before || usesPool || /Connect|Immediate/.test(resources) ? 0 : quietTrips + 1;
     before = state;
     if (quietTrips < 4 || until.aborted) continue;
     quietTrips = 0;

@@ -7,6 +7,7 @@ import { waterfallOf } from '../../analysis/attribution/waterfall.ts';
 import { isWatched } from '../../analysis/coverage.ts';
 import { extentOfFlow } from '../../analysis/flows/flows.ts';
 import { observationsOf } from '../../analysis/observations.ts';
+import { tasksThatRanFor } from '../../analysis/workload/activityTime.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { type ChosenRow, layoutChosenRows } from '../../layout/rows/ownRows.ts';
 import { itemKey } from '../../layout/rows/rowKey.ts';
@@ -14,7 +15,7 @@ import type { ActivityList } from '../../layout/rows/rowLayout.ts';
 import type { RowLayout, RowOptions } from '../../layout/rows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { servedKinds } from '../../model/codes.ts';
+import { servedKinds, spanCode } from '../../model/codes.ts';
 import { runDuration } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -93,6 +94,11 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
   const work = isUnfolded || isDetailed(trace) ? waterfallOf(trace, span).work.slice(1) : null;
   const outer = work?.flatMap((each) => (each.depth === 1 && each.item.kind === 'task' ? [each.item.index] : [])) ?? [];
   const tasks = outer.slice(0, maxOuterCalls);
+  // The body of a synchronous test is no call of its own.
+  const isSynchronousTest = work?.length === 0 && spans.kind[span] === spanCode.test;
+  const drawn = isSynchronousTest
+    ? { tasks: tasksThatRanFor(trace, span).slice(0, maxOuterCalls), fromNs: spans.startNs.at(span) }
+    : { tasks, fromNs: 0 };
   const own: ItemRow = {
     kind: 'item',
     item,
@@ -105,7 +111,7 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
       isRefusal: !isFailedActivity(trace, span) && spans.status[span] >= firstErrorStatus,
     },
     caption: captionOf(index, span, tasks),
-    calls: { tasks, fromNs: 0 },
+    calls: drawn,
     collapsible: isUnfolded || work?.length !== 0,
   };
   const lane = showsFlows(trace) ? withFlow(index, own, span, work) : own;

@@ -32,6 +32,7 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const { trace } = index;
   const { spans, strings } = trace;
   const bar = { fromNs: spans.startNs.at(span), toNs: endOfSpan(index, span) };
+  if (spans.outcome[span] === activityCode.skipped) return { bar, text: '' };
   const stall = stallBeforeRequest(trace, span);
   // The status of a request is in its label.
   const detail = isFailedActivity(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';

@@ -3,12 +3,16 @@
 import { describe, expect, it } from 'vitest';
 import { testsOf } from '../../../src/analysis/activities/tests.ts';
 import { withoutPauses } from '../../../src/analysis/pausable.ts';
+import { blockingFunction } from '../../../src/analysis/stalls/blockingFunction.ts';
 import { timeOfActivities } from '../../../src/analysis/workload/activityTime.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { spanCode } from '../../../src/model/codes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { markKinds } from '../../../src/model/vocabulary.ts';
 import { describeServerLoad } from '../../../src/report/workload.ts';
+import { layoutActivities } from '../../../src/viewmodel/activities/activityLanes.ts';
 import { noStalls } from '../../support/anySpeed.ts';
 import { generateServer, loadServer } from '../../support/knownServer.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
@@ -104,6 +108,29 @@ test('waits', async () => { const done = sleep(250); setTimeout(() => reporter.p
   );
   const [largest] = withoutPauses(timeOfActivities(trace, testsOf(trace)));
   expect(largest.kind).toBe('timer');
+});
+
+it('the lane of a synchronous test shows that it runs, and that of a skipped test has no text', async () => {
+  const source = `import { test } from 'node:test';\n${hold}\ntest('computes', () => void hold(200));\ntest.skip('skipped', () => {});`;
+  const index = new TraceIndex(await traceOf('sync.mjs', source));
+  const { rows, own } = layoutActivities(index, {}, newViewOptions);
+  const [computes, skipped] = rows.filter(({ caption }) => caption);
+  const { tasks } = own.calls.get(rows.indexOf(computes));
+  const { slices } = index.trace;
+  const drawn = [...slices.task.keys()].filter((slice) => tasks.includes(slices.task[slice]));
+  expect(Math.max(...drawn.map((slice) => slices.endNs.at(slice) - slices.startNs.at(slice)))).toBeGreaterThanOrEqual(200e6);
+  expect([computes.caption.text, skipped.caption.text]).toEqual([expect.stringMatching(/^code at an unknown line ran/), '']);
+});
+
+it('the time of a stall that two functions share is not that of one of them', async () => {
+  const source = `function score() { for (const end = performance.now() + 120; performance.now() < end; ); }
+function render() { for (const end = performance.now() + 40; performance.now() < end; ); }
+async function handle() { await new Promise((done) => setTimeout(done, 30)); score(); render(); }
+await handle(); await handle();`;
+  const trace = await traceOf('split.mjs', source, { thresholds: undefined });
+  const { startNs, endNs, kind } = trace.spans;
+  const stalls = [...kind.keys()].filter((span) => kind[span] === spanCode.stall);
+  expect(stalls.map((stall) => blockingFunction(trace, 0, startNs.at(stall), endNs.at(stall)))).toEqual([undefined, undefined]);
 });
 
 describe('a pool', () => {

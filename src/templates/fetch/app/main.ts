@@ -28,12 +28,8 @@ async function runJob(origin: string, out: string, idempotencyHeader?: string): 
     headers: { 'x-region': '{region}' },
     keepColumns: true,
   });
-  const status = await fetchWithProgress(input, {
-    out,
-    rate: 10,
-    idempotencyHeader,
-    signal: stop.signal,
-  });
+  const options = { out, rate: 10, idempotencyHeader, signal: stop.signal };
+  const status = await fetchWithProgress(input, options);
   const selection = { each: 'orders', fields: ['id', 'total.cents'] };
   const rows = selectRows(() => Store.readBatches(out), selection);
   await exportFile(rows, 'results.csv');

@@ -31,7 +31,7 @@ const server = await serve(stockContract, handlers, {
 /** Answers the calls that it has first. */
 async function stop(): Promise<void> {
   await server.stop();
-  if (process.connected) process.disconnect();
+  if (process.connected) process.disconnect?.();
 }
 
 // Windows has no SIGTERM. There, use Ctrl+C, or let the parent process send the message "shutdown".

@@ -52,7 +52,7 @@ export function openChannel<S extends Schemas>(socket: Socket, options: ChannelO
     receive(message);
   });
   let reason: Error | undefined;
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     silentBeats = 0;
     try {
       read(chunk);

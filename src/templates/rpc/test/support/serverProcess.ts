@@ -16,6 +16,6 @@ process.on('message', async (message) => {
   const stopped = server.stop();
   process.send?.('stopping');
   await stopped;
-  process.disconnect();
+  process.disconnect?.();
 });
 process.send?.(server.port);
