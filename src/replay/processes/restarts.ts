@@ -44,7 +44,8 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
   }
   const ports = choosePorts(threads);
   return threads.map(({ replay }, thread) => {
-    const [name, { title, addresses, simulated, opening, intended, hiddenNames, testFiles }] = [names[thread], replay.node];
+    const name = names[thread];
+    const { title, addresses, simulated, opening, intended, hiddenNames, testFiles } = replay.node;
     // Replay goes on after a snapshot.
     const annotations = replay.node.annotations.slice();
     const { instances, deliveries, held } = replay.node.inner;
