@@ -101,7 +101,7 @@ const journeys = [
     view: /Lanes|Overview/,
     file: 'standIn.ts',
     arrow: 'POST',
-    call: 'fetchAll(',
+    call: 'fetchWithProgress(',
     bug: { file: 'main.ts', from: '{id}', to: '{customerId}' },
     problem: 'customerId',
   },

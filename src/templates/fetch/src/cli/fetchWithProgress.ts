@@ -5,10 +5,14 @@ import type { OpenInput } from '../input/open.ts';
 import { showProgress } from './progress.ts';
 
 /** Shows the progress on stderr until the run ends. */
-export function fetchWithProgress(input: OpenInput, options: Omit<Options, 'onStart'>): Promise<Status> {
+export async function fetchWithProgress(input: OpenInput, options: Omit<Options, 'onStart'>): Promise<Status> {
   let hideProgress: (() => void) | undefined;
   const onStart = (current: () => Status): void => {
     hideProgress = showProgress(current, input.total);
   };
-  return fetchAll(input, { ...options, onStart }).finally(() => hideProgress?.());
+  try {
+    return await fetchAll(input, { ...options, onStart });
+  } finally {
+    hideProgress?.();
+  }
 }
