@@ -5,7 +5,7 @@
 //     recorded     a ···· 800 ms ····┐            a halved     a ·· 400 ms ··  ┐
 //                  b ··· 700 ms ···  ├─ end                    b ··· 700 ms ···├─ end, 100 ms earlier
 
-import { eventCode, taskCode } from '../../model/codes.ts';
+import { taskCode } from '../../model/codes.ts';
 import { PriorityQueue } from '../../model/columns/priorityQueue.ts';
 import type { SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf, runsOf } from '../../model/trace/runs.ts';
@@ -14,7 +14,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
-import { outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { eventKinds, outcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
 import { endingCallBefore } from '../blocks/arrivals.ts';
 import { blockOf, blocksOf, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
 import { unpolledFrom } from '../blocks/busyTurns.ts';
@@ -22,7 +22,7 @@ import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { mayBeInContact, partWithContacts } from '../runContacts.ts';
 import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
-import { type Dependency, dependenciesOf } from './dependencies.ts';
+import { dependenciesOf } from './dependencies.ts';
 import { waiterOf } from './waiters.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
@@ -156,17 +156,13 @@ const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
   const dependencies = new Array<readonly Point[]>(slices.count);
   const dependents = new Array<SliceIndex[] | undefined>(slices.count);
   const [delayedFromNs, delayedToNs] = [new Float64Array(slices.count), new Float64Array(slices.count)];
-  const isJoin = ({ event }: Dependency): boolean =>
-    event >= 0 && events.kind[event] === eventCode.join && endingCallBefore(trace, event) === null;
-  const joinedBy = (block: SliceIndex, direct: readonly Dependency[]): readonly Point[] => {
-    const joined = direct.filter(isJoin).flatMap(({ event }) => required[threadOfEvent(trace, events.cause[event])].splice(0));
-    return joined.filter(({ atNs }) => atNs < slices.startNs.at(block));
-  };
   for (const own of blocksOf(trace)) {
     let idleFromNs: Nanoseconds = 0;
     for (const block of own) {
       const direct = dependenciesOf(trace, block);
-      dependencies[block] = direct.some(isJoin) ? [...direct, ...joinedBy(block, direct)] : direct;
+      const joins = direct.filter(({ event }) => eventKinds[events.kind[event]] === 'join' && endingCallBefore(trace, event) === null);
+      const joined = joins.flatMap(({ event }) => required[threadOfEvent(trace, events.cause[event])].splice(0));
+      dependencies[block] = [...direct, ...joined.filter(({ atNs }) => atNs < slices.startNs.at(block))];
       for (const { block: earlier } of dependencies[block]) {
         dependents[earlier] ??= [];
         dependents[earlier].push(block);
