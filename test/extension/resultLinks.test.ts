@@ -27,7 +27,7 @@ function searchSchedules(name: 'race' | 'fixedRace', changes = {}) {
   return async (w) => {
     const done = w.execute('findFailure', w.uri('bank/bank.test.js'), 8);
     const report = addStoredSearch(w.folder, name);
-    (await w.nextProcess()).end({ ...report, outcomes: outcomesOf(report.file), ...changes });
+    (await w.nextProcess()).end({ ...report, outcomes: outcomesOf(report.file), isOutputVarying: false, ...changes });
     await done;
   };
 }

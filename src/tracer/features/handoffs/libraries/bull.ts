@@ -1,9 +1,9 @@
 // Bull. As with BullMQ, the time at which a job was created is a part of its id.
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import type { Id } from '../items.ts';
 import type { Library } from '../library.ts';
-import { defineQueueScript } from '../queueScripts.ts';
 import type { Sent } from '../sent.ts';
 
 interface Job {

@@ -2,10 +2,10 @@
 
 import { nameError } from '../../../base/describeError.ts';
 import { dataProperty } from '../../../base/properties.ts';
+import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Id } from '../items.ts';
 import type { Library } from '../library.ts';
-import { defineQueueScript } from '../queueScripts.ts';
 import { redisDatabaseOf } from '../redisServers.ts';
 import { type Sent, settleWith } from '../sent.ts';
 

@@ -6,9 +6,9 @@
 //     AUTH ann secret          AUTH                    only the verb of a command that uses no data
 
 import { nullHash, unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
-import { hasQueueScripts, libraryOfScript } from '../../handoffs/queueScripts.ts';
 import { type Statement, unnamed } from '../decoder.ts';
 import { type ContentTools, createDraft, type Draft, markUnreadable, maxInputs } from './draft.ts';
+import { hasQueueScripts, libraryOfScript } from './queueScripts.ts';
 
 interface Options {
   /** The position of the first argument that can be an option. They end at the first other word. */
