@@ -38,7 +38,7 @@ function runWith(path: string): Run {
 }
 
 const run = runWith([inFolder('bin'), '/usr/bin', '/bin'].join(delimiter));
-const runWithOldNode = runWith(inFolder('old'));
+const runWithOldNode = runWith([inFolder('old'), '/usr/bin', '/bin'].join(delimiter));
 
 async function prepare(): Promise<void> {
   const npm = process.env.npm_execpath ?? assert.fail('Start this test with npm run soak.');
