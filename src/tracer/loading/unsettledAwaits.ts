@@ -145,8 +145,7 @@ function findSettled(urls: readonly string[], scope: ModuleScope): ReadonlySet<s
   const settled = new Set<string>();
   for (const url of urls) {
     const settle = (): void => void settled.add(url);
-    // In Node.js 26.15, `import()` of a dependency that still waits resolves at once. A module that imports it does wait.
-    scope.import(`data:text/javascript,import ${encodeURIComponent(JSON.stringify(url))}`).then(settle, settle);
+    scope.import(waitingImportOf(url)).then(settle, settle);
   }
   return settled;
 }
@@ -170,4 +169,14 @@ function findLoopVariable(code: string, of: number): number {
 function positionOf(code: string, at: number): { readonly line: number; readonly column: number } {
   const before = code.slice(0, at).split('\n');
   return { line: before.length, column: (before.at(-1) ?? '').length + 1 };
+}
+
+const hasEarlyImports = Number.parseInt(process.versions.node, 10) >= 26;
+
+/**
+ * In Node.js 26.15, `import()` of a dependency that still waits resolves at once. A module that imports it does wait. Node.js 24 would parse
+ * the URL of that module with built-ins that the program can replace.
+ */
+function waitingImportOf(url: string): string {
+  return hasEarlyImports ? `data:text/javascript,import ${encodeURIComponent(JSON.stringify(url))}` : url;
 }
