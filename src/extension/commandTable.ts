@@ -1,5 +1,4 @@
 // The commands of the extension: their arguments, titles, menus and keys. `npm run docs` writes them to package.json. Long because it has a row for each.
-// Long because it has one row for each command.
 
 import type { TestItem, TreeItem, Uri } from 'vscode';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';

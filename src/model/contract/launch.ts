@@ -1,5 +1,4 @@
 // The launch contract: the configuration that the launcher passes to the tracer in a traced process, and the files of a run's folder. Long because it declares each field.
-// Long because it declares every field of the contract and of the manifest.
 
 import type { ImportOrigin } from '../stored/imported.ts';
 import type { MachineDescription } from '../stored/machine.ts';

@@ -174,8 +174,8 @@ function positionOf(code: string, at: number): { readonly line: number; readonly
 const hasEarlyImports = Number.parseInt(process.versions.node, 10) >= 26;
 
 /**
- * In Node.js 26.15, `import()` of a dependency that still waits resolves at once. A module that imports it does wait. Node.js 24 would parse
- * the URL of that module with built-ins that the program can replace.
+ * Returns a URL whose import settles once the module at `url` has finished. In Node.js 26.15, a direct import resolves too early, so a
+ * second module imports it. Earlier versions get `url` itself: to parse a `data:` URL, they call built-ins that the program can replace.
  */
 function waitingImportOf(url: string): string {
   return hasEarlyImports ? `data:text/javascript,import ${encodeURIComponent(JSON.stringify(url))}` : url;
