@@ -8,6 +8,7 @@ import { programThreadOf, programThreadsOf, runLengthOf, runOf, runStartOf } fro
 import { factsAt, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
 import { isDeepSource, isPlainCall, isUserSource } from '../../../model/userCode.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { hasTests } from '../../activities/tests.ts';
@@ -18,7 +19,7 @@ import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId, relatedInPackage } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
-import { criticalPath } from '../../path/criticalPath.ts';
+import { criticalPath, lastPointOfRun } from '../../path/criticalPath.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
 import { waiterOf } from '../../path/waiters.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
@@ -26,6 +27,7 @@ import { recordedThingsOf } from '../../things/recordedThings.ts';
 import { waitLength } from '../../time/selfTime.ts';
 import { longWaitNs } from '../../waitGraph/overdue.ts';
 import { findLockQueues } from './lockQueues.ts';
+import { mayHaveSlowLine } from './mayHaveSlowLine.ts';
 import { isQueued, type SlowLine, slowestLine } from './slowestLine.ts';
 import { thresholds } from './thresholds.ts';
 import { withWaitTarget } from './waitTarget.ts';
@@ -112,9 +114,12 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   // The path of a queued outgoing call has only the awaits of the call that was ahead of it.
   const parts = spanKinds[spans.kind[span]] === 'outgoing' ? partsOfCall(trace, span, 0, Infinity) : null;
   if (parts !== null && isCallMostlyQueued(parts)) return null;
-  const ns = spans.endNs.at(span) - spans.startNs.at(span);
-  const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
-  const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? thresholds.minTestNs.value : thresholds.minRequestNs.value));
+  const life = { fromNs: spans.startNs.at(span), toNs: spans.endNs.at(span) };
+  const ns = life.toNs - life.fromNs;
+  const minNs = Math.max(ns / 2, isTest ? thresholds.minTestNs.value : thresholds.minRequestNs.value);
+  if (ns < minNs || !mayHaveSlowLine(trace, life, () => minNs)) return null;
+
+  const line = slowestLine(trace, criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity), minNs);
   if (line === null || (isTest && isPlainSleep(trace, line))) return null;
   const subject = isTest ? translatableText('The test "{0}"', strings[spans.name[span]]) : strings[spans.name[span]];
   const waits: WaitIndex[] = [];
@@ -127,6 +132,11 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
 function slowLineOfRun(trace: Trace, run: ThreadIndex): { readonly run: ThreadIndex; readonly line: SlowLine } | null {
   const { ended, excerpt } = runOf(trace, run);
   if (ended?.code !== 0 || excerpt !== null || !runHas(trace, run, 'level full') || hasTests(trace, run)) return null;
+  // The start-up has ended before any wait of the user begins.
+  const lastNs = lastPointOfRun(trace, run)?.atNs ?? 0;
+  const minLineNs = (startNs: Nanoseconds): Nanoseconds => Math.max(thresholds.minRunNs.value, (lastNs - startNs) / 2);
+  if (!mayHaveSlowLine(trace, { fromNs: runStartOf(trace, run), toNs: lastNs }, minLineNs)) return null;
+
   const path = [...criticalPath(trace, { kind: 'run', of: run }, maxBlocks.run)];
   const firstNs = path.at(0)?.what === 'started' ? path.find(({ location }) => location !== null)?.startNs : undefined;
   const startUpNs = firstNs ?? runStartOf(trace, run);
