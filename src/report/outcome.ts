@@ -1,5 +1,6 @@
 // Describes how a run ended, how long it took, and where most of the time went.
 
+import { eventsOfKind } from '../analysis/eventsOfKind.ts';
 import type { HandledStop } from '../analysis/handles/handledStop.ts';
 import { minPartOfRun } from '../analysis/path/mayExplainRun.ts';
 import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
@@ -9,7 +10,7 @@ import { endingsOfRuns, type RunEnding, runOf, startOfTriggeredRun, threadOfEndi
 import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
-import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
+import { codeOf, markKinds } from '../model/vocabulary.ts';
 import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatDuration } from '../text/format.ts';
@@ -103,13 +104,12 @@ export function describeEnd(trace: Trace): string {
 /** The last uncaught error or unhandled rejection of the run whose ending is that of the trace; null if there is none. */
 export function uncaughtError(trace: Trace): string | null {
   const { events, strings } = trace;
-  const mark = codeOf(eventKinds, 'mark');
   const uncaught = codeOf(markKinds, 'uncaughtException');
   const rejection = codeOf(markKinds, 'unhandledRejection');
   const run = runOf(trace, threadOfEnding(trace));
   let last = -1;
-  for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] !== mark || (events.detail[event] !== uncaught && events.detail[event] !== rejection)) continue;
+  for (const event of eventsOfKind(trace, 'mark')) {
+    if (events.detail[event] !== uncaught && events.detail[event] !== rejection) continue;
     if (runOf(trace, threadOfEvent(trace, event)) !== run) continue;
     if (last < 0 || events.timeNs.at(event) >= events.timeNs.at(last)) last = event;
   }

@@ -1,6 +1,6 @@
 // Finds the aborts of signals, and the work to which each signal was passed.
 
-import { eventCode, taskCode } from '../../model/codes.ts';
+import { taskCode } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -8,6 +8,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isPlainCall, isUserCall } from '../../model/userCode.ts';
 import { endOfWait, isLibraryWait } from '../attribution/libraryWaits.ts';
 import { nextInBlock, pointOfEvent, pointOfTask, pointOfThread } from '../blocks/blocks.ts';
+import { eventsOfKind } from '../eventsOfKind.ts';
 import { observationsOf } from '../observations.ts';
 import type { GiveUp } from './giveUp.ts';
 import { childrenOf, isCall, spansOf, waitFrom } from './taskFacts.ts';
@@ -43,8 +44,8 @@ export function findAborts(trace: Trace): readonly GiveUp[] {
 function timersOfSignals(trace: Trace): readonly SliceIndex[] {
   const { events, tasks, slices } = trace;
   const blocks: SliceIndex[] = [];
-  for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] !== eventCode.abort || events.cause[event] >= 0) continue;
+  for (const event of eventsOfKind(trace, 'abort')) {
+    if (events.cause[event] >= 0) continue;
     const task = events.task[event];
     const block = tasks.kind[task] === taskCode.timer && tasks.source[task] === 0 ? (pointOfEvent(trace, event)?.block ?? -1) : -1;
     if (block >= 0 && slices.startNs.at(block) === events.timeNs.at(event)) blocks.push(block);

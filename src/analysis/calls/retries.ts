@@ -1,5 +1,6 @@
 // Finds retries: outgoing calls that the failure of an equal call has led to. The timers between the two are their back-off.
 
+import { taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SliceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
@@ -84,7 +85,7 @@ function addRetry(
 /** `HTTP 429 from GET example.com/items`, if the task is the timer of a back-off; otherwise null. */
 export function reasonOfBackOff(trace: Trace, timer: TaskIndex): TranslatableText | null {
   const { spans, strings } = trace;
-  const failed = retriesOf(trace).backOffs.get(timer);
+  const failed = trace.tasks.kind[timer] === taskCode.timer ? retriesOf(trace).backOffs.get(timer) : undefined;
   if (failed === undefined) return null;
   const [name, detail] = [strings[spans.name[failed]], strings[spans.detail[failed]]];
   return detail === 'aborted' ? translatableText('the aborted call {0}', name) : translatableText('{0} from {1}', detail, name);

@@ -14,6 +14,7 @@ import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { isAlarm, taskCodesOf } from '../../model/vocabulary.ts';
 import { hasOwnTests } from '../activities/runningTests.ts';
 import { threadHas } from '../coverage.ts';
+import { eventsOfKind } from '../eventsOfKind.ts';
 import { type Evidence, type Finding, findingId, relatedInPackage } from '../findings/finding.ts';
 import { hasSucceeded } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
@@ -63,7 +64,7 @@ function findOccurrences(trace: Trace): readonly Occurrence[] {
   const { events, tasks, threads } = trace;
   const found: Occurrence[] = [];
   let handledSince: Float64Array | undefined;
-  for (const thread of threads.keys()) {
+  for (const thread of threadsWithFailures(trace)) {
     let rejectedTasks: number[] = [];
     let reported = 0;
     const add = (kind: FailureKind, event: EventIndex, failed: TaskIndex): void => {
@@ -86,6 +87,15 @@ function findOccurrences(trace: Trace): readonly Occurrence[] {
     });
   }
   return found;
+}
+
+/** In ascending order. */
+function threadsWithFailures(trace: Trace): readonly ThreadIndex[] {
+  const { detail } = trace.events;
+  const isFailure = (mark: EventIndex): boolean =>
+    detail[mark] === markCode.unhandledRejection || detail[mark] === markCode.uncaughtException;
+  const threads = Array.from(eventsOfKind(trace, 'mark').filter(isFailure), (mark) => threadOfEvent(trace, mark));
+  return [...new Set(threads)].sort((a, b) => a - b);
 }
 
 /** By task: when another task first waited for it; infinite if none did. Top-level code that does not resume has not handled the error. */

@@ -1,6 +1,5 @@
 // Finds the processes that aborted while their heap was nearly full.
 
-import { eventCode } from '../../model/codes.ts';
 import { unknownSignal } from '../../model/contract/launch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import type { CounterSeries } from '../../model/trace/counters.ts';
@@ -10,6 +9,7 @@ import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type CounterKind, counterKinds, eventKinds, markKinds, spanKinds } from '../../model/vocabulary.ts';
 import { limited } from '../cutSearches.ts';
+import { eventsOfKind } from '../eventsOfKind.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { endlessStallOf } from '../traceEnd.ts';
 
@@ -59,8 +59,7 @@ function endsReportedByParents(trace: Trace, among: readonly ThreadIndex[]): Rea
   const ends = new Map<ThreadIndex, End>();
   // By parent. The exit of a shell has no link to a child that did not record its own end.
   const abortedShellNs = new Map<ThreadIndex, number>();
-  for (let event = 0; event < events.count && children.length > 0; event++) {
-    if (events.kind[event] !== eventCode.join) continue;
+  for (const event of children.length > 0 ? eventsOfKind(trace, 'join') : []) {
     const [child, isAbort] = [byLastEvent.get(events.cause[event]), abortNames.includes(strings[events.name[event]])];
     if (child !== undefined) ends.set(child, isAbort ? 'aborted' : 'other');
     else if (isAbort) abortedShellNs.set(threadOfEvent(trace, event), events.timeNs.at(event));

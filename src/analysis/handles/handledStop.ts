@@ -1,11 +1,15 @@
 // Finds the signals to stop that a program has handled, which its exit code does not show.
 
-import { eventCode, markCode } from '../../model/codes.ts';
+import { markCode } from '../../model/codes.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
 import { isDetached } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { eventsOfKind } from '../eventsOfKind.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 
 export interface HandledStop {
   readonly signal: string;
@@ -15,15 +19,17 @@ export interface HandledStop {
 
 const stopSignals: readonly string[] = ['SIGINT', 'SIGTERM'];
 
-/** In the order of their times. O(events of the thread). */
-export function stopsHandledBy({ events, strings }: Trace, { eventRanges }: Thread): readonly HandledStop[] {
-  const { kind, detail, name, timeNs } = events;
-  const stops: HandledStop[] = [];
-  for (const { first, end } of eventRanges)
-    for (let event = first; event < end; event++)
-      if (kind[event] === eventCode.mark && detail[event] === markCode.signal && stopSignals.includes(strings[name[event]]))
-        stops.push({ signal: strings[name[event]], atNs: timeNs.at(event) });
-  return stops;
+const stopsByThread = oncePerTrace((trace) => {
+  const { detail, name } = trace.events;
+  const isStop = (mark: EventIndex): boolean => detail[mark] === markCode.signal && stopSignals.includes(trace.strings[name[mark]]);
+  return Map.groupBy(eventsOfKind(trace, 'mark').filter(isStop), (mark) => trace.threads[threadOfEvent(trace, mark)]);
+});
+
+/** In the order of their times. O(events) once per trace. */
+export function stopsHandledBy(trace: Trace, thread: Thread): readonly HandledStop[] {
+  const { name, timeNs } = trace.events;
+  const marks = stopsByThread(trace).get(thread) ?? [];
+  return marks.map((mark) => ({ signal: trace.strings[name[mark]], atNs: timeNs.at(mark) }));
 }
 
 /**

@@ -61,21 +61,33 @@ export interface BusyCode {
   /** Empty for code that no function of the user is known to have started. */
   readonly name: string;
   readonly location: SourceLocation | null;
-  /** The request or test of its longest slice; −1 if unknown. */
-  readonly span: SpanIndex;
 }
 
 /** A description looks at so many of the last blocks. */
 const maxBlocks = 20_000;
 
+interface BusiestCode extends BusyCode {
+  /** The request or test of its longest slice; −1 if unknown. */
+  readonly span: SpanIndex;
+}
+
 /** The function that ran longest; null if nothing ran. */
-export function busiestCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): BusyCode | null {
+export function busiestCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): BusiestCode | null {
   const { startNs, endNs } = trace.slices;
   const blocks: SliceIndex[] = [];
   let block = pointOfThread(trace, thread, toNs)?.block ?? -1;
   for (; block >= 0 && endNs.at(block) > fromNs && blocks.length < maxBlocks; block = blockOf(trace, block, -1)) blocks.push(block);
   const slice = timeByCode(trace, blocks, fromNs, toNs).at(0)?.slice;
-  return slice === undefined ? null : codeOfSlice(trace, slice, Math.max(fromNs, startNs.at(slice)), Math.min(toNs, endNs.at(slice)));
+  if (slice === undefined) return null;
+
+  const sinceNs = Math.max(fromNs, startNs.at(slice));
+  const untilNs = Math.min(toNs, endNs.at(slice));
+  return { ...codeOfSlice(trace, slice, sinceNs, untilNs), span: activityOfSlice(trace, slice, sinceNs, untilNs) };
+}
+
+/** The request or test for which a slice ran in a time range; −1 if unknown. */
+export function activityOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanoseconds, toNs: Nanoseconds): SpanIndex {
+  return remoteOwnerAt(trace, trace.slices.task[slice], (fromNs + toNs) / 2)?.span ?? -1;
 }
 
 /** Synchronous functions have no slices, so they are named only if samples, a stall or a long callback cover the time. */
@@ -91,7 +103,6 @@ export function codeOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanoseconds
   return {
     name: inner?.name ?? (tasks.source[task] === 0 ? '' : strings[tasks.name[task]]),
     location: inner?.location ?? sourceLocation(trace, tasks.source[task]),
-    span: remoteOwnerAt(trace, slices.task[slice], (fromNs + toNs) / 2)?.span ?? -1,
   };
 }
 

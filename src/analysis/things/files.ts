@@ -5,7 +5,7 @@
 //     open a, open b, close, close      both had the file open
 //     open a, open b, close, open c     a may have failed
 
-import { eventCode, markCode } from '../../model/codes.ts';
+import { markCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { machineOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -13,6 +13,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { nearestUserCode } from '../blocks/nearestUserCode.ts';
 import { threadHas } from '../coverage.ts';
+import { eventsOfKind } from '../eventsOfKind.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type HistoryEntry, stepOf, type Thing } from './thing.ts';
@@ -21,12 +22,13 @@ import { type HistoryEntry, stepOf, type Thing } from './thing.ts';
 export const filesOf: (trace: Trace) => readonly Thing[] = oncePerTrace((trace) => {
   const { events, tasks, strings } = trace;
   const keyOf = (thread: number, path: string): string => `${machineOf(trace, thread)} ${path}`;
-  const open = { step: 'open', amount: 0 } as const;
   const files = new Map<string, { readonly path: string; readonly steps: HistoryEntry[] }>();
-  for (const { path, mode: detail, ...row } of observationsOf(trace, 'fileOpened'))
-    entryOf(files, keyOf(tasks.thread[row.task], path), () => ({ path, steps: [] })).steps.push({ ...row, ...open, detail });
-  for (let event = 0; event < events.count && files.size > 0; event++) {
-    const mark = events.kind[event] === eventCode.mark ? events.detail[event] : -1;
+  for (const { path, mode, timeNs, task, source, packageSource } of observationsOf(trace, 'fileOpened')) {
+    const { steps } = entryOf(files, keyOf(tasks.thread[task], path), () => ({ path, steps: [] }));
+    steps.push({ step: 'open', timeNs, task, source, packageSource, amount: 0, detail: mode });
+  }
+  for (const event of files.size > 0 ? eventsOfKind(trace, 'mark') : []) {
+    const mark = events.detail[event];
     if (mark !== markCode['fs.read'] && mark !== markCode['fs.write']) continue;
     const close = stepOf('close', events.timeNs.at(event), events.task[event], 0, mark === markCode['fs.read'] ? 'read' : 'write');
     files.get(keyOf(threadOfEvent(trace, event), strings[events.name[event]]))?.steps.push(close);

@@ -8,6 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { pendingTimersOf } from '../blocks/pendingWaits.ts';
 import { threadHas } from '../coverage.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { isExpectedToEnd, isGenerator } from './addGenerators.ts';
 import { isLooping } from './describeWaits.ts';
 import { hungActivityOf } from './overdue.ts';
@@ -19,6 +20,8 @@ export function neededTasks(graph: WaitGraph): Uint32Array {
   const { trace } = graph;
   const { tasks, waits } = trace;
   const outermost = outermostTasks(graph);
+  if (outermost.length === 0) return outermost;
+
   const isDispensable = findDispensable(graph);
   const loops = new Set(
     Array.from(
@@ -102,21 +105,22 @@ function mayBeEvent(trace: Trace, wait: WaitIndex): boolean {
  * By thread: when a function or callback last ran after a wait, unless a pending function started it. Until then, the program was not
  * stuck. O(tasks).
  */
-export function lastProgress(trace: Trace): readonly Nanoseconds[] {
-  const { tasks, slices, threads } = trace;
+export const lastProgress: (trace: Trace) => readonly Nanoseconds[] = oncePerTrace(({ tasks, slices, threads }) => {
   const progress = threads.map(() => 0);
   /** By task: 1 if it is a pending function or was started by one, 2 if not, 0 if not determined yet. */
   const states = new Uint8Array(tasks.count);
-  for (let task = 0; task < tasks.count; task++) {
+  // From the end, so that most tasks ran too early to need their ancestors.
+  for (let task = tasks.count - 1; task >= 0; task--) {
+    const slice = tasks.lastSlice[task];
+    const thread = tasks.thread[task];
+    if (slice < 0 || slices.endNs.at(slice) <= progress[thread]) continue;
     const kind = tasks.kind[task];
     const isCounted = functionCodes.has(kind) || (callbackCodes.has(kind) && tasks.parent[task] >= 0);
     const hasWaited = tasks.lastWait[task] >= 0;
-    const slice = tasks.lastSlice[task];
-    if (!isCounted || !hasWaited || slice < 0 || stateOf(tasks, task, states) === 1) continue;
-    progress[tasks.thread[task]] = Math.max(progress[tasks.thread[task]], slices.endNs.at(slice));
+    if (isCounted && hasWaited && stateOf(tasks, task, states) !== 1) progress[thread] = slices.endNs.at(slice);
   }
   return progress;
-}
+});
 
 /** Amortized O(1). */
 function stateOf({ kind, outcome, parent }: Trace['tasks'], task: TaskIndex, states: Uint8Array): number {

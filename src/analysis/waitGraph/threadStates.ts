@@ -1,11 +1,12 @@
 // Finds out what could still wake each thread at the end of a run.
 
-import { callbackCodes, eventCode } from '../../model/codes.ts';
+import { callbackCodes } from '../../model/codes.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { outcomes, taskKinds, transports } from '../../model/vocabulary.ts';
+import { eventsOfKind } from '../eventsOfKind.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -62,10 +63,8 @@ function addMessages(trace: Trace, states: readonly ThreadState[]): void {
 function countUntracedChildren(trace: Trace): readonly number[] {
   const { threads, events } = trace;
   const counts = threads.map(() => 0);
-  for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] === eventCode.spawn) counts[threadOfEvent(trace, event)]++;
-    else if (events.kind[event] === eventCode.join && events.cause[event] < 0) counts[threadOfEvent(trace, event)]--;
-  }
+  for (const spawn of eventsOfKind(trace, 'spawn')) counts[threadOfEvent(trace, spawn)]++;
+  for (const join of eventsOfKind(trace, 'join')) if (events.cause[join] < 0) counts[threadOfEvent(trace, join)]--;
   for (const { creator } of threads) if (creator >= 0) counts[creator]--;
   return counts;
 }

@@ -19,38 +19,40 @@ export interface Stretches {
 
 /** O(slices). */
 export const stretchesOf: (trace: Trace) => Stretches = oncePerTrace((trace) => {
-  const { count, startNs, endNs, depth } = trace.slices;
   // A nested slice also starts a further stretch of its caller.
-  const capacity = blocksOf(trace).reduce((rest, blocks) => rest - blocks.length, 2 * count);
+  const capacity = blocksOf(trace).reduce((rest, blocks) => rest - blocks.length, 2 * trace.slices.count);
   const table = { count: 0, slice: new Uint32Array(capacity), fromNs: new Float64Array(capacity), toNs: new Float64Array(capacity) };
   const stack: SliceIndex[] = [];
-  let nowNs = 0;
-  const runUntil = (slice: SliceIndex, toNs: Nanoseconds): void => {
-    table.slice[table.count] = slice;
-    table.fromNs[table.count] = nowNs;
-    if (toNs > nowNs) nowNs = toNs;
-    table.toNs[table.count++] = nowNs;
-  };
-  const returnTo = (length: number): void => {
-    while (stack.length > length) runUntil(stack.at(-1)!, endNs.at(stack.pop()!));
-  };
-
   const firstRow = [0];
   for (const blocks of blocksOf(trace)) {
-    for (let at = 0; at < blocks.length; at++) {
-      nowNs = startNs.at(blocks[at]);
-      stack.push(blocks[at]);
-      for (let slice = nextInBlock(trace, blocks[at]); slice >= 0; slice = nextInBlock(trace, slice)) {
-        returnTo(depth[slice]);
-        runUntil(stack.at(-1)!, startNs.at(slice));
-        stack.push(slice);
-      }
-      returnTo(0);
-    }
+    for (let at = 0; at < blocks.length; at++) table.count = addBlock(trace, table, blocks[at], stack);
     firstRow.push(table.count);
   }
   return { ...table, firstRow };
 });
+
+/** Writes the stretches of a block after the rows of `table`, and returns their end. `stack` is only reused memory. */
+function addBlock(trace: Trace, table: Omit<Stretches, 'firstRow'>, block: SliceIndex, stack: SliceIndex[]): number {
+  const { startNs, endNs, depth } = trace.slices;
+  let row = table.count;
+  let nowNs = startNs.at(block);
+  let next = nextInBlock(trace, block);
+  stack[0] = block;
+  for (let top = 0; top >= 0; row++) {
+    const callsNext = next >= 0 && depth[next] > top;
+    const untilNs = callsNext ? startNs.at(next) : endNs.at(stack[top]);
+    table.slice[row] = stack[top];
+    table.fromNs[row] = nowNs;
+    if (untilNs > nowNs) nowNs = untilNs;
+    table.toNs[row] = nowNs;
+
+    if (callsNext) {
+      stack[++top] = next;
+      next = nextInBlock(trace, next);
+    } else top--;
+  }
+  return row;
+}
 
 /** The rows [first, end) that overlap a time of a thread. O(log stretches). */
 export function stretchesIn(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): { first: number; end: number } {

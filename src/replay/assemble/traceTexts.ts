@@ -6,6 +6,14 @@ import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
 import type { SourceTable } from '../../model/trace/trace.ts';
 
+/** The sites that a thread has recorded for a file. */
+interface Version {
+  /** The string of its path. */
+  readonly file: number;
+  readonly firstSource: number;
+  readonly sites: readonly Site[];
+}
+
 export class TraceTexts {
   readonly strings: string[] = [''];
   readonly #ids = new Map<string, number>([['', 0]]);
@@ -15,17 +23,17 @@ export class TraceTexts {
   readonly functionOf: number[] = [0];
   /** By source: the same function or call in the first version of its file that has it. It is recognized by its name and ordinal. */
   readonly firstVersionOf: number[] = [0];
+  /** Only of the files that were added again. */
   readonly #firstVersions = new Map<string, number>();
   /** By source: indexes into {@link strings}. */
   readonly #fileOf = [0];
   readonly #nameOf = [0];
   #table: SourceTable | null = null;
-  /** By the path and the sites of a version of a file: its first source. */
-  readonly #files = new Map<string, number>();
-
-  get fileCount(): number {
-    return this.#files.size;
-  }
+  /** By the string of a path: its first version, or null once the file was added again. */
+  readonly #onlyVersions = new Map<number, Version | null>();
+  /** By the string of a path and the sites of a version: its first source. Likewise only of those files. */
+  readonly #versions = new Map<string, number>();
+  fileCount = 0;
 
   fileOf(source: number): string {
     return this.strings[this.#fileOf[source]];
@@ -44,33 +52,46 @@ export class TraceTexts {
   addFile(recordedPath: string, sites: readonly Site[]): number {
     // Vite writes the paths of Windows with forward slashes.
     const path = /^[A-Z]:\//i.test(recordedPath) ? recordedPath.replaceAll('/', '\\') : recordedPath;
-    const key = JSON.stringify([path, sites]);
-    const known = this.#files.get(key);
-    if (known !== undefined) return known;
-    const firstSource = this.sites.length;
-    this.#files.set(key, firstSource);
-    const file = this.intern(path);
+    const version = { file: this.intern(path), firstSource: this.sites.length, sites };
+    const only = this.#onlyVersions.get(version.file);
+    this.#onlyVersions.set(version.file, only === undefined ? version : null);
+    if (only) this.#findVersion(only);
+    // Most files are loaded once, and need no comparison.
+    const firstSource = only === undefined ? version.firstSource : this.#findVersion(version);
+    if (firstSource === version.firstSource) this.#addSites(version);
+    return firstSource;
+  }
+
+  /** Returns the first source of an equal version, or else links this one to the earlier ones. */
+  #findVersion(version: Version): number {
+    return entryOf(this.#versions, JSON.stringify([version.file, version.sites]), () => {
+      this.#linkVersions(version);
+      return version.firstSource;
+    });
+  }
+
+  #addSites({ file, sites }: Version): void {
+    this.fileCount++;
     const lastFunction = new Map<string, number>();
     for (const site of sites) {
       const source = this.sites.push(site) - 1;
       if (functionSiteCodes.has(site.kind)) lastFunction.set(site.name, source);
       this.functionOf.push(lastFunction.get(site.name) ?? 0);
+      this.firstVersionOf[source] ??= source;
       this.#fileOf.push(file);
       this.#nameOf.push(this.intern(site.name));
       // An export lists all strings, so that it shows everything that a trace reveals.
       for (const value of siteFields.encodeSparse(site)) if (typeof value === 'string') this.intern(value);
     }
-    this.#linkVersions(file, sites);
-    return firstSource;
   }
 
-  #linkVersions(file: number, sites: readonly Site[]): void {
+  #linkVersions({ file, firstSource, sites }: Version): void {
     const counts = new Map<string, number>();
-    for (const { kind, name } of sites) {
+    for (const [at, { kind, name }] of sites.entries()) {
       const named = `${file} ${kind} ${name}`;
       counts.set(named, (counts.get(named) ?? 0) + 1);
       const key = `${counts.get(named)} ${named}`;
-      this.firstVersionOf.push(entryOf(this.#firstVersions, key, () => this.firstVersionOf.length));
+      this.firstVersionOf[firstSource + at] = entryOf(this.#firstVersions, key, () => firstSource + at);
     }
   }
 

@@ -2,24 +2,23 @@
 
 import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { SliceTable, SpanTable, TaskTable } from '../../model/trace/trace.ts';
 
 type Slices = Omit<SliceTable, 'previous'>;
+type Tasks = Pick<TaskTable, 'count' | 'thread'>;
 
 /** Sets the `task` of every stall: −1 if no task is known to have run during the stall. O(slices × log slices + stalls). */
-export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'count' | 'thread'>, slices: Slices): void {
+export function blameStalls(spans: SpanTable, tasks: Tasks, slices: Slices): void {
   const stalls = new Uint32Array(spans.count).map((_, span) => span).filter((span) => spans.kind[span] === spanCode.stall);
   if (stalls.length === 0) return;
   stalls.sort((a, b) => spans.thread[a] - spans.thread[b] || spans.startNs.at(a) - spans.startNs.at(b));
   for (const stall of stalls) spans.task[stall] = -1;
   /** By thread: the first stall that a slice overlaps, and all slices that overlap stalls. */
   const threads = new Map<number, { readonly firstStall: number; readonly ran: number[] }>();
-  // Most tasks have not run for half of any stall. Their outermost slices take no time from others.
   const minNs = stalls.reduce((least, stall) => Math.min(least, spans.endNs.at(stall) - spans.startNs.at(stall)), Infinity) / 2;
-  const ranNs = new Float64Array(tasks.count);
-  for (let slice = 0; slice < slices.count; slice++) ranNs[slices.task[slice]] += slices.endNs.at(slice) - slices.startNs.at(slice);
-  for (let slice = 0; slice < slices.count; slice++) {
-    if (slices.depth[slice] === 0 && ranNs[slices.task[slice]] < minNs) continue;
+  const ranNs = timesByTask(tasks, slices);
+  for (const slice of slicesOfSuspects(tasks, slices, ranNs, minNs)) {
     const thread = tasks.thread[slices.task[slice]];
     const at = firstEndingAfter(spans, stalls, thread, slices.startNs.at(slice));
     if (spans.thread[stalls[at]] !== thread || spans.startNs.at(stalls[at]) >= slices.endNs.at(slice)) continue;
@@ -33,6 +32,29 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'count' | '
     visitSelfTimes(slices, ran, (task, fromNs, toNs) => blame.add(task, fromNs, toNs));
     blame.finish();
   }
+}
+
+/** Including the calls that a task has made. */
+function timesByTask(tasks: Tasks, slices: Slices): Float64Array {
+  const ranNs = new Float64Array(tasks.count);
+  for (let slice = 0; slice < slices.count; slice++) ranNs[slices.task[slice]] += slices.endNs.at(slice) - slices.startNs.at(slice);
+  return ranNs;
+}
+
+/** Few tasks have run for `minNs` in all. Their self times follow from their slices, and from the slices directly on top of these. */
+function slicesOfSuspects(tasks: Tasks, slices: Slices, ranNs: Float64Array, minNs: number): Uint32Array {
+  const found = new IntegerColumn();
+  /** By thread and depth: whether the latest slice belongs to a suspect. */
+  const stacks: boolean[][] = [];
+  for (let slice = 0; slice < slices.count; slice++) {
+    const task = slices.task[slice];
+    const depth = slices.depth[slice];
+    stacks[tasks.thread[task]] ??= [];
+    const isSuspect = stacks[tasks.thread[task]];
+    isSuspect[depth] = !(ranNs[task] < minNs);
+    if (isSuspect[depth] || (depth > 0 && isSuspect[depth - 1])) found.push(slice);
+  }
+  return found.drain();
 }
 
 /** The first stall of `thread` that ends after `time`. Stalls are ordered by thread, then start, and don't overlap. */

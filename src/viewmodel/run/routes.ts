@@ -3,7 +3,7 @@
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedActivities } from '../../analysis/activities/omittedRequests.ts';
 import { hasFailed } from '../../analysis/activities/taskActivities.ts';
-import { codeOfSlice } from '../../analysis/path/busyCode.ts';
+import { activityOfSlice } from '../../analysis/path/busyCode.ts';
 import { lengthOfSpan, type RequestTime, type SummedTime } from '../../analysis/workload/requestTime.ts';
 import type { TimePart } from '../../analysis/workload/timeParts.ts';
 import { handlerCodes } from '../../model/codes.ts';
@@ -69,6 +69,6 @@ function describeRoute(trace: Trace, { spans: requests, ns, parts }: SummedTime)
 /** If code has taken the time: the request or test for which it ran longest. */
 function culpritOf(trace: Trace, { longest: { row, fromNs, toNs } }: TimePart): Pick<NonNullable<Route['largest']>, 'culprit'> {
   if (row.kind !== 'slice') return {};
-  const { span } = codeOfSlice(trace, row.index, fromNs, toNs);
+  const span = activityOfSlice(trace, row.index, fromNs, toNs);
   return span < 0 ? {} : { culprit: { span, name: exactNameOf(trace, span) } };
 }

@@ -80,7 +80,10 @@ export function overlapWithStarter(log: ValueLog, pair: WritePair, [own, others]
 /** Whether the other write has led to the second one, as it does if the starter awaits the call. Their order is then no chance. */
 export function hasAwaitedRival({ trace, rows }: ValueLog, { other, end }: Overlap): boolean {
   const pointOf = (row: ValueIndex): Point | null => pointOfTask(trace, rows.task[row], rows.timeNs.at(row));
-  return [...localCauses(trace, pointOf(end), maxCauses)].includes(pointOf(other.row)?.block ?? -1);
+  const otherBlock = pointOf(other.row)?.block ?? -1;
+  // Each cause is an earlier block than the one before it.
+  for (const block of localCauses(trace, pointOf(end), maxCauses)) if (block <= otherBlock) return block === otherBlock;
+  return false;
 }
 
 /** Whether a row belongs to the call that has made the second write. */

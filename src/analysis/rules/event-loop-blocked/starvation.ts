@@ -8,6 +8,7 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { isUserSource } from '../../../model/userCode.ts';
+import { blocksOf } from '../../blocks/blocks.ts';
 import { threadHas } from '../../coverage.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
@@ -73,30 +74,47 @@ function describeLoop(
  * recorded, so this is information. O(slices + waits + tasks).
  */
 export function findStarvedStart(trace: Trace): readonly Found[] {
-  const { slices, tasks, waits, spans } = trace;
-  const untilNs = new Map<ThreadIndex, Nanoseconds>();
-  const limit = (thread: ThreadIndex, ns: Nanoseconds) => untilNs.set(thread, Math.min(ns, untilNs.get(thread) ?? ns));
-  for (let slice = 0; slice < slices.count; slice++) {
-    const task = slices.task[slice];
-    if (slices.depth[slice] === 0 && !isJob(trace, task) && !functionCodes.has(tasks.kind[task]) && tasks.parent[task] >= 0)
-      limit(tasks.thread[task], slices.startNs.at(slice));
-  }
-  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.stall) limit(spans.thread[span], spans.startNs.at(span));
   // Only the first thread of each run: workers are meant to compute.
   const firsts = programThreadsOf(trace).filter(
     (thread) => trace.threads[thread].exitCode !== null && threadHas(trace, thread, 'all records'),
   );
   if (firsts.length === 0) return [];
-  const roundsOf = new Map(firsts.map((thread) => [thread, { count: 0, first: -1, last: -1 }]));
-  for (let wait = 0; wait < waits.count; wait++) {
+
+  const untilNs = firstTurns(trace, firsts);
+  const lateThreads = firsts.filter((thread) => untilNs[thread] >= thresholds.minStartNs.value);
+  const found = [...earlyWaitsOf(trace, lateThreads, untilNs)].flatMap(([thread, rounds]) => describeStart(trace, thread, rounds));
+  return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
+}
+
+/** By thread, for those that are given: when its first stall or its first callback of the event loop started. Infinite if it had none. */
+function firstTurns(trace: Trace, threads: readonly ThreadIndex[]): Float64Array {
+  const { slices, tasks, spans } = trace;
+  const untilNs = new Float64Array(trace.threads.length).fill(Infinity);
+  const isCallback = (task: TaskIndex): boolean => !isJob(trace, task) && !functionCodes.has(tasks.kind[task]) && tasks.parent[task] >= 0;
+  for (const thread of threads) {
+    const first = blocksOf(trace)[thread].find((block) => isCallback(slices.task[block]));
+    if (first !== undefined) untilNs[thread] = slices.startNs.at(first);
+  }
+  for (let span = 0; span < spans.count; span++)
+    if (spans.kind[span] === spanCode.stall) untilNs[spans.thread[span]] = Math.min(untilNs[spans.thread[span]], spans.startNs.at(span));
+  return untilNs;
+}
+
+/** Those that ended by `untilNs`. */
+function earlyWaitsOf(
+  { tasks, waits }: Trace,
+  threads: readonly ThreadIndex[],
+  untilNs: Float64Array,
+): ReadonlyMap<ThreadIndex, EarlyWaits> {
+  const roundsOf = new Map(threads.map((thread) => [thread, { count: 0, first: -1, last: -1 }]));
+  for (let wait = 0; wait < waits.count && threads.length > 0; wait++) {
     const thread = tasks.thread[waits.task[wait]];
-    const rounds = roundsOf.get(thread);
-    if (rounds === undefined || !(waits.endNs.at(wait) <= (untilNs.get(thread) ?? Infinity))) continue;
+    const rounds = waits.endNs.at(wait) <= untilNs[thread] ? roundsOf.get(thread) : undefined;
+    if (rounds === undefined) continue;
     if (rounds.count++ === 0) rounds.first = wait;
     rounds.last = wait;
   }
-  const found = [...roundsOf].flatMap(([thread, rounds]) => describeStart(trace, thread, rounds));
-  return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
+  return roundsOf;
 }
 
 function describeStart(trace: Trace, thread: ThreadIndex, rounds: EarlyWaits): readonly Found[] {

@@ -1,6 +1,6 @@
 // Finds what a program did while a call was pending: it printed, failed, ended a test, or exited.
 
-import { eventCode, markCode, taskCode } from '../../../model/codes.ts';
+import { markCode, taskCode } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { EventIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
@@ -11,6 +11,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { ancestorsUpTo } from '../../ancestors.ts';
 import { testOfCode } from '../../attribution/owners.ts';
+import { eventsOfKind } from '../../eventsOfKind.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 
 const failureMarks = [codeOf(markKinds, 'uncaughtException'), codeOf(markKinds, 'unhandledRejection')];
@@ -28,8 +29,7 @@ export const marksOf: (trace: Trace) => Marks = oncePerTrace((trace) => {
   const exits = new Map<ThreadIndex, TaskIndex>();
   const prints: EventIndex[] = [];
   const missingValueNs = new Map<ThreadIndex, number>();
-  for (let event = 0; event < events.count; event++) {
-    if (events.kind[event] !== eventCode.mark) continue;
+  for (const event of eventsOfKind(trace, 'mark')) {
     if (failureMarks.includes(events.detail[event]) && missingValue.test(strings[events.name[event]]))
       entryOf(missingValueNs, programThreadOf(trace, threadOfEvent(trace, event)), () => events.timeNs.at(event));
     if (events.task[event] < 0) continue;

@@ -1,6 +1,8 @@
 // Lists the calls whose promise nothing has observed, with what happened to it, and the awaits that did not wait.
 
 import { taskCode } from '../../../model/codes.ts';
+import { IntegerColumn } from '../../../model/columns/integerColumn.ts';
+import type { RowList } from '../../../model/columns/selectRows.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { SiteFacts, SiteUse } from '../../../model/facts/sites.ts';
 import { lastName, siteKinds } from '../../../model/facts/sites.ts';
@@ -10,6 +12,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds } from '../../../model/vocabulary.ts';
 import { hasWord, type Purpose, purposeOf } from '../../../model/words.ts';
 import { threadHas } from '../../coverage.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
 import { hasRunEnded } from '../../traceEnd.ts';
 
 export interface UnawaitedCall extends IgnoredPromise {
@@ -61,11 +64,18 @@ function withUse({ sources, strings, tasks }: Trace, call: IgnoredPromise, name:
   return isCallback ? usedAs(iterations.includes(lastName(passedTo)) ? 'iteration' : 'predicate') : [];
 }
 
+/** The calls of async functions whose promise nothing has awaited, returned or derived from. */
+const unobservedCallsOf = oncePerTrace(({ tasks }): RowList<TaskIndex> => {
+  const calls = new IntegerColumn();
+  for (let task = 0; task < tasks.count; task++)
+    if (tasks.isObserved[task] !== 1 && tasks.kind[task] === taskCode['async function']) calls.push(task);
+  return calls.drain();
+});
+
 function* unawaitedCallbacks(trace: Trace): Generator<UnawaitedCall> {
   const { sources, strings, tasks } = trace;
   const uses = sources.facts.map(useOfCallback);
-  for (let task: TaskIndex = 0; task < tasks.count; task++) {
-    if (tasks.isObserved[task] === 1 || tasks.kind[task] !== taskCode['async function']) continue;
+  for (const task of unobservedCallsOf(trace)) {
     const [source, caller] = [tasks.source[task], tasks.parent[task]];
     const use = uses[source];
     if (use === null || caller < 0 || !threadHas(trace, tasks.thread[task], 'all records')) continue;
@@ -88,9 +98,12 @@ function useOfCallback({ passedTo = '', event }: SiteFacts): UnawaitedCall['use'
 /** Finds the awaits that did not wait, because the call reports its end by a callback or an event. O(waits). */
 function* awaitedCallbackApis(trace: Trace): Generator<IgnoredPromise> {
   const { sources, waits } = trace;
+  const isCallbackApi = sources.facts.map(({ use }) => use === 'awaited callback API');
+  if (!isCallbackApi.includes(true)) return;
+
   for (let wait = 0; wait < waits.count; wait++) {
     const source = waits.source[wait];
-    if (sources.facts[source].use === 'awaited callback API' && waits.awaited[wait] < 0 && hasLeftWork(trace, wait))
+    if (isCallbackApi[source] && waits.awaited[wait] < 0 && hasLeftWork(trace, wait))
       yield { source, caller: waits.task[wait], task: -1, returnedNs: waits.startNs.at(wait), settledNs: Number.NaN };
   }
 }
@@ -114,13 +127,8 @@ function hasLeftWork({ waits, events }: Trace, wait: WaitIndex): boolean {
 function* destructuredCalls(trace: Trace): Generator<IgnoredPromise> {
   const { sources, strings, tasks } = trace;
   const sites = sitesByCaller(trace);
-  for (let task: TaskIndex = 0; sites.size > 0 && task < tasks.count; task++) {
-    if (
-      tasks.isObserved[task] === 1 ||
-      tasks.kind[task] !== taskCode['async function'] ||
-      !threadHas(trace, tasks.thread[task], 'all records')
-    )
-      continue;
+  for (const task of sites.size > 0 ? unobservedCallsOf(trace) : []) {
+    if (!threadHas(trace, tasks.thread[task], 'all records')) continue;
     const [caller, name] = [tasks.parent[task], strings[tasks.name[task]]];
     const source = sites.get(tasks.source[caller])?.get(name.slice(name.lastIndexOf('.') + 1));
     if (source === undefined || !isSameOwner(strings[sources.name[source]], name, strings[tasks.name[caller]])) continue;

@@ -19,10 +19,11 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
   const { spans, strings } = trace;
   const calls = outgoingCallsOf(trace).flat();
   const failed = calls.filter((call) => spans.outcome[call] === activityCode.failed && spans.status[call] >= minServerError);
-  if (failed.length === 0) return [];
+  const unaccounted = failed.filter((call) => !isAccountedFor(trace, call));
+  if (unaccounted.length === 0) return [];
 
   const retried = new Set(Array.from(retriesOf(trace).byCall.values(), (retry) => retry.failed));
-  const lastAttempts = failed.filter((call) => !retried.has(call) && !isAccountedFor(trace, call));
+  const lastAttempts = unaccounted.filter((call) => !retried.has(call));
   const byLine = Map.groupBy(lastAttempts, (call) => findingId('callFailed', callerOf(trace, call).location, ''));
   const kindOf = (call: SpanIndex): string => `${spans.status[call]} ${withoutIds(strings[spans.name[call]])}`;
   const groups = [...byLine.values()].flatMap((ofLine) => groupAlike(ofLine, kindOf));

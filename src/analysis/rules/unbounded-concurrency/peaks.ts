@@ -6,7 +6,7 @@ import { IntegerColumn } from '../../../model/columns/integerColumn.ts';
 import { sortTimes } from '../../../model/columns/orderByTime.ts';
 import { filterRows, type RowList } from '../../../model/columns/selectRows.ts';
 import { entryOf } from '../../../model/entryOf.ts';
-import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
+import { type ResourceKind, resourceKinds } from '../../../model/kinds/resourceKinds.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
 import { resourceOf, slicesOf } from '../../../model/trace/taskHistory.ts';
@@ -38,15 +38,18 @@ const limited: Partial<Record<ResourceKind, Resource>> = {
   zlib: 'pool',
 };
 
+const limitedByCode = resourceKinds.map((kind) => limited[kind]);
+
 /** O(tasks + operations log operations). */
 export function findPeaks(trace: Trace): readonly Peak[] {
   const { tasks, lanes } = trace;
+  const minFailed = thresholds.minFailed.value;
   const failures = new Uint32Array(lanes.length);
   for (let task = 0; task < tasks.count; task++) if (tasks.outcome[task] === outcomeCode.rejected) failures[tasks.lane[task]]++;
   const groups = new Map<string, { readonly resource: Resource; readonly operations: IntegerColumn }>();
   for (let task = 0; task < tasks.count; task++) {
     const lane = tasks.lane[task];
-    const resource = failures[lane] >= thresholds.minFailed.value ? 'calls' : limited[resourceOf(trace, task)];
+    const resource = failures[lane] >= minFailed ? 'calls' : limitedByCode[tasks.resource[task]];
     if (resource !== undefined)
       entryOf(groups, `${resource} ${resource === 'calls' ? lane : tasks.thread[task]}`, () => ({
         resource,
