@@ -5,6 +5,7 @@ import { describeSystemError } from '../host/errors.ts';
 import { canBeTraced } from '../host/nodes/nodeVersion.ts';
 import { parseOptions } from '../host/options/parseOptions.ts';
 import { UsageError } from '../host/options/usageError.ts';
+import { restoreV8 } from '../host/system/v8Flags.ts';
 import { suggest } from '../model/texts/suggest.ts';
 import { exitCodes, failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
@@ -50,14 +51,18 @@ export async function main([first, ...rest]: readonly string[], folder: string, 
   // The reader of stderr may close it early. The program's exit code matters more than a complete summary.
   process.stderr.on('error', () => {});
   const name = first ?? '';
+  const atExit = (): void => {
+    restoreV8();
+    saveCode();
+  };
   const load = subcommands.get(name);
   try {
     if (load === undefined) return runWithoutSubcommand(first, installationIn(folder));
     if (reporters.has(name)) process.stdout.on('error', onOutputError);
-    await runSubcommandWith(await load(), rest, installationIn(folder), saveCode);
+    await runSubcommandWith(await load(), rest, installationIn(folder), atExit);
   } catch (error) {
     // A command that has failed has not called the functions that it usually needs.
-    process.off('exit', saveCode);
+    process.off('exit', atExit);
     const failure = failureOf(error, load === undefined ? null : name);
     process.stderr.write(`${printable(failure.line)}\n`);
     process.exitCode = failure.code;

@@ -9,9 +9,8 @@ import { requestSnapshots } from '../../host/holders/requestSnapshot.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
-import { asShortWork } from '../../host/system/shortWork.ts';
+import { asWorkOn } from '../../host/system/shortWork.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
-import { countRecords } from '../../model/stored/recordedRun.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { choosePart } from '../arguments/choosePart.ts';
@@ -37,9 +36,6 @@ import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
 type Format = (report: CheckReport, trace: Trace, installation: Installation) => string;
-
-/** With more, the optimizing compiler pays off. */
-const maxShortRecords = 2_000_000;
 
 /** By option. */
 const formats: Readonly<Record<string, Format>> = {
@@ -89,7 +85,7 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
   const run = format === 'sarif' || format === 'markdown' ? runToShare(chosen, parsed) : chosen;
   const work = (): ReturnType<typeof checkRun> =>
     checkRun(run, maxLoadedRecords, (part) => Object.assign(replayRun(path, part), { invariants }));
-  const { report: whole, trace } = countRecords(run) <= maxShortRecords ? asShortWork(work) : work();
+  const { report: whole, trace } = asWorkOn(run, work);
   const broken = whole.invariants?.find(({ result }) => result === 'broken');
   if (broken !== undefined) throw new UsageError(printable(`--invariants: ${broken.message}`));
   const line = parsed.values.get('what-if');

@@ -11,7 +11,7 @@ import { uploadsTo } from '../../host/flight/uploads.ts';
 import { takeLifeline } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { kindsOf, type ParsedOptions } from '../../host/options/parseOptions.ts';
-import { readRecordingOptions, readVariables } from '../../host/options/readRecording.ts';
+import { readRecordingOptions } from '../../host/options/readRecording.ts';
 import { RecordCount } from '../../host/runFolder/countRecords.ts';
 import type { RunPaths } from '../../host/runFolder/runFolder.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
@@ -136,9 +136,9 @@ async function tryReport(result: RunWithTrace, page: string | null, parsed: Pars
   try {
     const { reportRun } = await import('../summary/runReport.ts');
     const report = (): void => reportRun(result, page, parsed.flags.has('json'), process.stderr, parsed);
-    // Values take so long to analyze that the optimizing compiler pays off.
-    if (readVariables(parsed).variablesIn === undefined) asShortWork(report);
-    else report();
+    // The report of `--deep` reads the whole run, which can take so long that the optimizing compiler pays off.
+    if (parsed.flags.has('deep')) report();
+    else asShortWork(report);
   } catch (error) {
     printNotice(`cannot print the summary: ${describe(error)}; the trace is ${result.trace}`);
   }

@@ -3,6 +3,7 @@
 import { defaultSteps } from '../../analysis/origins/findOrigins.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
+import { asWorkOn } from '../../host/system/shortWork.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { mask } from '../../model/texts/secrets.ts';
 import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -49,8 +50,11 @@ export const whySubcommand: Subcommand = {
     const run = readRunUntilNow(path);
     warnOfDamage(path, run.damage);
     const request = { target, value: values.get('match'), output: values.get('output'), nth, steps };
-    const { report, trace } = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
-    process.stdout.write(`${flags.has('json') ? printableJson(report) : whyText(trace, report, styleFor(process.stdout))}\n`);
+    const answer = asWorkOn(run, () => {
+      const { report, trace } = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
+      return flags.has('json') ? printableJson(report) : whyText(trace, report, styleFor(process.stdout));
+    });
+    process.stdout.write(`${answer}\n`);
   },
 };
 

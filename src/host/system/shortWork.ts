@@ -3,7 +3,11 @@
 // In the report of a run, TurboFan's threads use a third of the CPU time, and most of their code is ready when it is no longer needed.
 // Maglev, the tier below it, compiles much faster.
 
-import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
+import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
+import { changeV8, restoreV8 } from './v8Flags.ts';
+
+/** With more, the optimizing compiler pays off. */
+const maxShortRecords = 2_000_000;
 
 /** Without Maglev, nothing would be optimized. Node.js 22 does not use it, and some processors have none. */
 function hasMaglev(): boolean {
@@ -12,13 +16,15 @@ function hasMaglev(): boolean {
 
 /** The flag holds for all threads, so this is only for the process of the command line. */
 export function asShortWork<Result>(work: () => Result): Result {
-  const flags = cachedDataVersionTag();
-  if (hasMaglev()) setFlagsFromString('--no-turbofan');
-  const isChanged = cachedDataVersionTag() !== flags;
+  if (hasMaglev()) changeV8('withoutTurbofan');
   try {
     return work();
   } finally {
-    // The code cache is saved only if the flags are those of the start.
-    if (isChanged) setFlagsFromString('--turbofan');
+    restoreV8(['withoutTurbofan']);
   }
+}
+
+/** Runs an analysis of `run` as short work, unless the run is very large. */
+export function asWorkOn<Result>(run: RecordedRun, work: () => Result): Result {
+  return countRecords(run) <= maxShortRecords ? asShortWork(work) : work();
 }

@@ -1,7 +1,7 @@
 // Loads a trace, or only its totals, from a file or the folder of a run.
 
 import { statSync } from 'node:fs';
-import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { readVersion } from '../../model/stored/decodeContainer.ts';
@@ -13,6 +13,7 @@ import { replay } from '../../replay/replay.ts';
 import { totalsOf } from '../../replay/totals/runTotals.ts';
 import { openSource } from '../files/fileBytes.ts';
 import { liveWriters } from '../runFolder/writers.ts';
+import { changeV8 } from '../system/v8Flags.ts';
 import { readRecordedRun } from './readRecordedRun.ts';
 
 interface OpenedTrace {
@@ -32,7 +33,7 @@ export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): 
   const run = choosePart(readRecordedRun(path));
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
   // An export creates so much garbage that it needs more room for new objects: see `limitNewObjects`.
-  if (isMainThread && countRecords(run) > maxRecordsInUsualHeap) collectEarly();
+  if (isMainThread && countRecords(run) > maxRecordsInUsualHeap) changeV8('collectEarly');
   return { trace, damage: run.damage };
 }
 
@@ -40,14 +41,16 @@ export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): 
 export function loadForComparison(path: string): OpenedTrace {
   const whole = readRecordedRun(path);
   const run = excerptOf(whole, divideRun(whole, maxLoadedRecords / 2)[0]!);
-  return { trace: replayRun(path, run, true), damage: run.damage };
+  // Two smaller traces need no more memory than two packed ones of the largest size, and are faster to read.
+  const compacts = countRecords(run) > maxLoadedRecords / 4 || 'if dense';
+  return { trace: replayRun(path, run, compacts), damage: run.damage };
 }
 
 /** `run`: the run at `path`, or an excerpt of it. `compacts`: see `ReplayOptions`. */
 export function replayRun(path: string, run: RecordedRun, compacts: true | 'if dense' = 'if dense'): Trace {
   keepHeapSmall(run);
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest), compacts });
-  if (isMainThread && trace.lanes.length > maxLanesInUsualHeap) collectEarly();
+  if (isMainThread && trace.lanes.length > maxLanesInUsualHeap) changeV8('collectEarly');
   return trace;
 }
 
@@ -65,8 +68,8 @@ const maxThreadsInSmallHeap = 1000;
 function keepHeapSmall({ threads }: RecordedRun): void {
   // A worker shares the flags with the process of the editor.
   if (!isMainThread || countRecords({ threads }) <= maxRecordsInUsualHeap) return;
-  collectEarly();
-  if (threads.length <= maxThreadsInSmallHeap) setFlagsFromString('--semi-space-growth-factor=1');
+  changeV8('collectEarly');
+  if (threads.length <= maxThreadsInSmallHeap) changeV8('keepNewSpace');
 }
 
 /** Enough for work that creates much garbage. */
@@ -75,11 +78,7 @@ const maxBytesOfNewObjects = 30e6;
 /** Lets the room for new objects grow no further once it has that size. To be called repeatedly. */
 export function limitNewObjects(): void {
   const size = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space')?.space_size ?? 0;
-  if (isMainThread && size >= maxBytesOfNewObjects) setFlagsFromString('--semi-space-growth-factor=1');
-}
-
-function collectEarly(): void {
-  setFlagsFromString('--heap-growing-percent=30');
+  if (isMainThread && size >= maxBytesOfNewObjects) changeV8('keepNewSpace');
 }
 
 interface OpenedTotals {
