@@ -1,5 +1,6 @@
 // The lines that are recorded of a program's output.
 
+import { serialize } from 'node:v8';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { textLimit } from '../../../src/model/contract/launch.ts';
@@ -33,4 +34,11 @@ it('the parts of a line have no more text than the line', () => {
   const lines = new OutputLines(recorder as never, 'stdout', () => 0);
   for (const chunk of [...'.'.repeat(2 * textLimit), 'end\nnext']) lines.add(chunk, undefined);
   expect(parts.join('')).toBe(`${'.'.repeat(textLimit)}next`);
+});
+
+it('a serialized value of V8, as a test file sends to its runner, is no output', () => {
+  const marks: string[] = [];
+  const lines = new OutputLines({ mark: (_kind: number, text: string) => marks.push(text) } as never, 'stdout', () => 0);
+  for (const chunk of [serialize({ type: 'test:pass', name: 'two\nlines' }), Buffer.from('año\n')]) lines.add(chunk, undefined);
+  expect(marks).toEqual(['año']);
 });

@@ -13,6 +13,8 @@ const maxLinesPerWrite = 50;
 /** A reader keeps an object for each part. Beyond this number, a line belongs to the step that ends it. */
 const maxParts = 10_000;
 const maxBytesPerWrite = 65_536;
+/** No text in UTF-8 has this byte. It starts each serialized value of V8, such as those that a test file sends to `node --test`. */
+const binaryStart = 0xff;
 /** Enough for a line in which each letter has its own color. */
 const maxColoredLength = 32 * textLimit;
 
@@ -118,7 +120,7 @@ function textOf(chunk: unknown, encoding: unknown): string {
     const isText = typeof encoding !== 'string' || /^utf-?8$/i.test(encoding);
     return isText ? chunk : '';
   }
-  return ArrayBuffer.isView(chunk)
-    ? Buffer.from(chunk.buffer, chunk.byteOffset, Math.min(chunk.byteLength, maxBytesPerWrite)).toString()
-    : '';
+  if (!ArrayBuffer.isView(chunk)) return '';
+  const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, Math.min(chunk.byteLength, maxBytesPerWrite));
+  return bytes[0] === binaryStart ? '' : bytes.toString();
 }
