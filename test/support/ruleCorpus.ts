@@ -61,6 +61,6 @@ export function announcedIn(program: string): readonly string[] {
   );
 }
 
-function matches(text: string, pattern: string): boolean {
+export function matches(text: string, pattern: string): boolean {
   return new RegExp(`^${pattern.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`, 's').test(text);
 }

@@ -44,7 +44,7 @@ function printOriginalExcerpt(error: unknown, isRejection: boolean, files: Loade
   if (!isRejection && (reportedRejections.has(error) || isRethrown(frames))) return;
   // If a builtin such as JSON.parse reports a SyntaxError, the excerpt shows the text that it parsed, not a file.
   if (error.stack.startsWith('SyntaxError') && /\n {4}at [^\n]*<anonymous>\)?\n/.test(frames)) return;
-  const excerpt = createExcerpt(frames, isRejection, files, thrownInWrappers.has(error));
+  const excerpt = createExcerpt(frames, isRejection || isFromSynchronousModule(frames), files, thrownInWrappers.has(error));
   if (excerpt === undefined) return;
   // Node adds the name of the error's class only to a stack that starts with the error's name, which this one no longer will.
   const heading = lineAt(inspect(error, { colors: false, customInspect: false, depth: 0 }), 1);
@@ -65,6 +65,11 @@ function markDecorated(error: Error): void {
  */
 function isRethrown(stack: string): boolean {
   return /^ {4}at async /m.test(stack) && !/^ {4}at ModuleJob\.run /m.test(stack);
+}
+
+/** V8 rejects the promise of an ES module that throws. If Node.js has evaluated it synchronously, it throws that reason again. */
+function isFromSynchronousModule(stack: string): boolean {
+  return /^ {4}at ModuleJobSync\.runSync /m.test(stack);
 }
 
 /** @returns undefined if Node's own excerpt is correct, or if the position is unknown */

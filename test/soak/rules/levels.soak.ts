@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type Ending, programs, run, runTraced } from '../../e2e/support/runs.ts';
 import { untimedFindings } from '../../support/anySpeed.ts';
 import { freshTrace } from '../../support/recordRuleProgram.ts';
-import { corpus, corpusFolder } from '../../support/ruleCorpus.ts';
+import { corpus, corpusFolder, matches } from '../../support/ruleCorpus.ts';
 import type { SoakResult } from '../soak.ts';
 
 const node = process.execPath;
@@ -38,13 +38,13 @@ async function checkTransparency(folder: string): Promise<SoakResult> {
 async function checkRules(): Promise<SoakResult> {
   const wrong: string[] = [];
   for (const program of corpus) {
-    const announced = [...readFileSync(join(corpusFolder, program), 'utf8').matchAll(/\/\/ finds: ([\w-]+)/g)].map((match) => match[1]);
+    const announced = [...readFileSync(join(corpusFolder, program), 'utf8').matchAll(/\/\/ finds: ([\w…-]+)/g)].map((match) => match[1]);
     const symptoms = announced.some((rule) => ['deadlock', 'resource-exhausted', 'exited-early', 'never-settled'].includes(rule))
       ? ['exited-early', 'never-settled']
       : [];
     const allowed = [...announced, ...symptoms];
     for (const { rule } of untimedFindings(await freshTrace(program, { level: 'watch' })))
-      if (!allowed.includes(rule)) wrong.push(`${rule} in ${program}`);
+      if (!allowed.some((pattern) => matches(rule, pattern))) wrong.push(`${rule} in ${program}`);
   }
   return {
     text: `rules: ${corpus.length} programs, false findings at watch: ${wrong.join(', ') || 'none'}`,

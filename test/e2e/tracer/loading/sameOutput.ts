@@ -1,5 +1,6 @@
 // Compares a program of transparencyCases.ts with and without the module loader.
 
+import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -15,14 +16,19 @@ const versionDifferences: Readonly<Record<string, Readonly<Record<string, Versio
   '22': {
     // With any load hook, Node 22 links CommonJS modules differently and gives a shorter error for a missing export.
     'an import of a missing export': ({ args, ...plain }) => runPlain({ ...plain, args: ['--require', emptyHook, ...args] }),
-    // Node 22 reads the source from disk again, at the column in the instrumented code. The tracer cannot correct that.
+    // Earlier releases of Node 22 read the source from disk again, at the column in the instrumented code. The tracer cannot correct that.
     'an assertion error that quotes the source': async (plain) => {
       const { stdout, ...rest } = await runPlain(plain);
       expect(stdout).toContain('assert(await is(false))');
-      return { ...rest, stdout: stdout.replace('assert(await is(false))', 'f()') };
+      return { ...rest, stdout: readsSourceForAssert(plain.node) ? stdout.replace('assert(await is(false))', 'f()') : stdout };
     },
   },
 };
+
+function readsSourceForAssert(node: string): boolean {
+  const source = execFileSync(node, ['--no-deprecation', '--print', "process.binding('natives')['internal/assert/utils']"]);
+  return source.includes('openSync');
+}
 
 type PlainRun = Pick<RunRequest, 'node' | 'folder' | 'args'>;
 

@@ -57,6 +57,7 @@ export const cases: Readonly<Record<string, Case>> = {
   'a thrown string': one('a.cjs', `setTimeout(() => {}, 5);\nthrow 'words';\n`),
   'a thrown string at the top level of an ES module': one('a.mjs', `await null; throw 'words';\n`),
   'an error thrown in a timer': one('a.cjs', `setTimeout(() => { throw new Error('late'); }, 1);\n`),
+  'an error thrown by an ES module without top-level await': one('a.mjs', `Promise.resolve().then(() => {}); throw new Error('early');\n`),
   'a runtime error in a timer': one('a.cjs', `setTimeout(() => { null.x; }, 1);\n`),
   'an error that is created before it is thrown': one(
     'a.cjs',
