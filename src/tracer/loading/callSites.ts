@@ -24,12 +24,17 @@ const { getCallSites } = util;
 const originalError = Error;
 const { captureStackTrace } = Error;
 
+/** Most calls that the tracer observes are this close to the user's code, or have no deeper stack. */
+export const topFrames = 16;
+
 export interface CallSites {
   readonly corrector: StackCorrector;
   /** Runs `read` while V8 formats stacks with `format`. Returns undefined without a call if the program has replaced `Error` or the patch. */
   readWith(format: StackFormatter, read: () => unknown): unknown;
   /** The call sites of the current stack, including awaiting functions. Empty if the program has replaced `Error` or the patch. */
   current(): readonly object[];
+  /** Like {@link current}, but may end after {@link topFrames} call sites. Each call site takes V8 about a microsecond. */
+  top(): readonly object[];
   /** Also corrects the stacks for a formatter that the program assigns to the `Error` of a `vm` context. */
   correctContext(contextError: ErrorConstructor): void;
 }
@@ -42,9 +47,9 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames): 
   const corrector = new StackCorrector(sample, files, hookFrames);
   let capture: StackFormatter | undefined;
   /** With `boundary`, only the frames below the innermost call of that function. */
-  const captureStack = (boundary?: Native): readonly object[] => {
+  const captureStack = (boundary?: Native, maxFrames: number = maxStackFrames): readonly object[] => {
     const limit = Error.stackTraceLimit;
-    if (!Reflect.set(Error, 'stackTraceLimit', maxStackFrames)) return [];
+    if (!Reflect.set(Error, 'stackTraceLimit', maxFrames)) return [];
     try {
       capture = returnFrames;
       const holder: { readonly stack?: unknown } = {};
@@ -101,18 +106,20 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames): 
       capture = undefined;
     }
   };
-  const current = (): readonly object[] => {
-    if (currentEvent.stack) return currentEvent.stack;
-    const isInEvent = currentEvent.stack === null;
+  const readStack = (maxFrames: number): readonly object[] => {
+    const known = currentEvent.stack;
+    if (known && (maxFrames === topFrames || known.length !== topFrames)) return known;
+    const isInEvent = known !== undefined;
     // About half of the frames are those of the tracer's listener, and V8 would create two objects for each.
-    const stack = isIntact() ? captureStack(isInEvent ? Topic.prototype.publish : current) : [];
+    const stack = isIntact() ? captureStack(isInEvent ? Topic.prototype.publish : readStack, maxFrames) : [];
     if (isInEvent) currentEvent.stack = stack;
     return stack;
   };
   return {
     corrector,
     readWith,
-    current,
+    current: () => readStack(maxStackFrames),
+    top: () => readStack(topFrames),
     correctContext: (owner) => wrapContextFormatter(owner, (assigned) => wrapFormatter(assigned, owner)),
   };
 }

@@ -6,7 +6,7 @@ import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { isProxy } from '../base/intrinsics.ts';
 import { makeRoom } from '../base/refusals.ts';
-import type { CallSites } from './callSites.ts';
+import { type CallSites, topFrames } from './callSites.ts';
 import { type LoadedSources, maxMapLength } from './loadedSources.ts';
 import { readSource } from './sourceFiles.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
@@ -73,7 +73,10 @@ export class ErrorPlaces {
 
   /** The topmost frames of the current stack that are in user code. Reads no source maps. */
   callers(count: number): readonly Frame[] {
-    return this.#inUserCode(this.#callSites.current(), count);
+    const top = this.#callSites.top();
+    const frames = this.#inUserCode(top, count);
+    const mayBeDeeper = frames.length < count && top.length === topFrames;
+    return mayBeDeeper ? this.#inUserCode(this.#callSites.current(), count) : frames;
   }
 
   /** Undefined if no file of the user runs. Reads no source maps. */

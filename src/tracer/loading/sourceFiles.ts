@@ -19,7 +19,15 @@ export function readSource(path: string): string | undefined {
 
 /** The key of the text that an editor shows, which a loader may have changed before it runs. Empty if the file can't be read. */
 export function keyOfFile(path: string): string {
-  return attempt(() => contentKey(readRegularFile(path, maxKeyedBytes))) ?? '';
+  return attempt(() => keyOfSource(readRegularFile(path, maxKeyedBytes))) ?? '';
+}
+
+let last = { source: '', key: contentKey('') };
+
+/** The cache of the transformer and the trace both need the key of a file, one after the other. */
+export function keyOfSource(source: string): string {
+  if (source !== last.source) last = { source, key: contentKey(source) };
+  return last.key;
 }
 
 export function sourceTextOf(source: LoadFnOutput['source']): string | undefined {

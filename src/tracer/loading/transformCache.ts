@@ -10,6 +10,7 @@ import { extname } from 'node:path';
 import type { Site } from '../../model/facts/sites.ts';
 import type { Edit, Instrumentation, TransformRequest } from '../../model/source/edits.ts';
 import { ResultCache } from './resultCache.ts';
+import { keyOfSource } from './sourceFiles.ts';
 
 /** Returns null if the file needs no edits. */
 export type Transform = (request: TransformRequest) => Instrumentation | null;
@@ -31,7 +32,7 @@ export function cacheTransform(transform: Transform, folder: string, version: st
   return (request) => {
     const { source, fileName, format, typescript, removesUnusedImports = false, recordsVariables = false, isOfPackage = false } = request;
     const options = [format, typescript, removesUnusedImports, recordsVariables, isOfPackage, request.probesHandlers === true];
-    const entry = cache.entryOf([version, ...options, request.findsStates === true, extname(fileName), source]);
+    const entry = cache.entryOf([version, ...options, request.findsStates === true, extname(fileName), keyOfSource(source)]);
     const texts = entry.read();
     if (texts !== undefined) return texts.length === 0 ? null : decode(texts[0]!, texts[1]!, texts[2]!);
     const result = transform(request);

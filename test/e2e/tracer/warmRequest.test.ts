@@ -10,7 +10,7 @@ import { root } from '../support/runs.ts';
 const withCounters = (bundle) =>
   `${bundle
     .replace(/function enterWrapper\([^)]*\)\{/, '$&work.wrappers++;')
-    .replace(/captureStack=\w+=>\{/, '$&work.stacks++;')
+    .replace(/captureStack=\([^)]*\)=>\{/, '$&work.stacks++;')
     .replace('.observe("busyTurn"', '.observe((work.turns++,"busyTurn")')}
 globalThis.work = { wrappers: 0, stacks: 0, turns: 0 };
 // A turn of the event loop has a record only if it is slow, which depends on the machine.
