@@ -1,9 +1,10 @@
 // Opening the timeline page: its header and loading state, and its isolation from network and global scope.
 
+import { recordedBytes, testManifest } from '../support/recordStream.ts';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { longRun } from '../support/generatedRuns.ts';
-import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+import { createUiFixture, type UiFixture, waitForPaint, timeoutMs } from './support/openPage.ts';
 import { openRunPage, release, sampleRun } from './support/openRunPage.ts';
 
 /** Waits for the findings, and returns what has changed its place since the page was opened. */
@@ -98,5 +99,20 @@ describe('timeline page', () => {
     await release(page);
     expect(await findMoved(page)).toEqual([]);
     expect(await page.locator('[data-state=part]').count()).toBe(0);
+  });
+
+  it('the story of a run that mostly computes offers CPU samples', async () => {
+    const endNs = 2e9;
+    const payload = recordedBytes({}, (records) => {
+      records.string('Timeout');
+      records.asyncInit(0, 2, 1, 1);
+      records.asyncBefore(0, 2);
+      records.asyncAfter(endNs, 2);
+      records.end(endNs, 0, 0);
+    });
+    const manifest = { ...testManifest, ended: { atNs: endNs, code: 0, signal: null } };
+    const page = await openRunPage(fixture, { manifest, threads: [{ frames: [{ records: 6, payload }], cutBytes: 0 }], damage: null });
+    await page.locator('[data-page=time] .bars').first().waitFor({ state: 'attached' });
+    await expect.poll(() => page.locator('[data-page=time]').textContent(), { timeout: timeoutMs }).toContain('Record it with --profile');
   });
 });

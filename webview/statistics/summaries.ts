@@ -33,8 +33,9 @@ export function showSummaries(context: SummaryContext, panel: SidePanel, setQuer
   const computed = { run: createComputedSection(context), area: createComputedSection(context), selection: createComputedSection(context) };
   for (const page of ['run', 'area', 'selection'] as const) panel.computed[page].append(computed[page].element);
   ofRun.show('run');
-  computed.run.show('run');
-  context.store.subscribe(({ selection, range }) => {
+  context.store.subscribe(({ selection, range, story, isStoryOutdated }) => {
+    // The section is part of the story. An earlier request would delay the findings of a large trace.
+    computed.run.show(story === null || isStoryOutdated ? null : 'run');
     lane.show(selection?.kind === 'lane' ? selection.index : null);
     area.show(range);
     ofArea.show(range);
