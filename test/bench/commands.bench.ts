@@ -6,8 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
-import { ratios, rounds, selected } from './pairs.ts';
+import type { BenchmarkResult } from './benchmarkResult.ts';
+import { resultsInTurns, rounds, selected } from './pairs.ts';
 import { referenceBuild, root } from './reference.ts';
 
 const program = 'warehouse.mjs';
@@ -62,9 +62,10 @@ function measureSize(size: keyof typeof orders, folder: string): readonly Benchm
   for (const name of inputs) measure(name);
   return selected(Object.keys(commands)).flatMap((name) => {
     const byRound = Array.from({ length: rounds }, () => measure(name));
-    const [own, others] = builds.map((_, at) => byRound.map((all) => all[at]));
-    const result = createResult(`commands/${size}: ${name}`, 's', own);
-    return others === undefined ? [result] : [result, createResult(`commands/${size}: ${name} ÷ reference`, '×', ratios(own, others))];
+    return resultsInTurns(
+      `commands/${size}: ${name}`,
+      builds.map((_, at) => byRound.map((all) => all[at])),
+    );
   });
 }
 

@@ -7,6 +7,7 @@ import { execFile } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
 import { parseTimes } from './cpuTime.ts';
 
 export const rounds: number = Number(process.env.BENCH_ROUNDS ?? 5);
@@ -59,4 +60,10 @@ export async function measurePairs<Name extends string>(
 /** Round by round. */
 export function ratios(dividends: readonly number[], divisors: readonly number[]): readonly number[] {
   return dividends.map((dividend, round) => dividend / divisors[round]);
+}
+
+/** The seconds of this checkout, and their ratios to those of the reference, if that was measured too. */
+export function resultsInTurns(name: string, [own, others]: readonly (readonly number[])[]): readonly BenchmarkResult[] {
+  const result = createResult(name, 's', own);
+  return others === undefined ? [result] : [result, createResult(`${name} ÷ reference`, '×', ratios(own, others))];
 }
