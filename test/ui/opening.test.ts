@@ -1,10 +1,10 @@
 // Opening the timeline page: its header and loading state, and its isolation from network and global scope.
 
-import { recordedBytes, testManifest } from '../support/recordStream.ts';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { longRun } from '../support/generatedRuns.ts';
-import { createUiFixture, type UiFixture, waitForPaint, timeoutMs } from './support/openPage.ts';
+import { recordedBytes, testManifest } from '../support/recordStream.ts';
+import { createUiFixture, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
 import { openRunPage, release, sampleRun } from './support/openRunPage.ts';
 
 /** Waits for the findings, and returns what has changed its place since the page was opened. */
