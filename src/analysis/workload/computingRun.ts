@@ -3,8 +3,10 @@
 import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { timeByState } from '../account/threadStates.ts';
 import { busyTime } from '../blocks/blocks.ts';
 import { namingTaskOf } from '../path/busyCode.ts';
 import { minPartOfRun } from '../path/mayExplainRun.ts';
@@ -16,12 +18,14 @@ import { stretchesIn, stretchesOf } from './stretches.ts';
 /** Shorter stretches get no details. */
 const minDetailedNs = 1e6;
 
-/** The thread that ran for so much of the loaded time that no wait and no other thread can explain the run; −1 if there is none. */
-export function computingThreadOf(trace: Trace): ThreadIndex {
+/** Only the critical path shows whether the run has waited for another thread, such as a worker in the background. */
+const thread: ThreadIndex = 0;
+
+/** Whether the first thread ran for so much of the loaded time that no wait and no other thread can explain the run. */
+export function mostlyComputes(trace: Trace): boolean {
   const { fromNs, toNs } = loadedRange(trace);
-  const shares = trace.threads.map((_, thread) => busyTime(trace, thread, fromNs, toNs) / (toNs - fromNs));
-  const busy = [...shares.keys()].filter((thread) => shares[thread] >= minPartOfRun);
-  return busy.length === 1 && shares[busy[0]] > 1 - minPartOfRun ? busy[0] : -1;
+  const shares = trace.threads.map((_, each) => busyTime(trace, each, fromNs, toNs) / (toNs - fromNs));
+  return shares[thread] > 1 - minPartOfRun && shares.every((share, each) => each === thread || share < minPartOfRun);
 }
 
 function loadedRange({ header }: Trace): TimeRange {
@@ -29,7 +33,7 @@ function loadedRange({ header }: Trace): TimeRange {
 }
 
 /** As the parts of a critical path, but in no order. O(slices). */
-export function partsOfComputing(trace: Trace, thread: ThreadIndex, refine: (step: PathStep) => Partial<PathPart>): readonly PathPart[] {
+export function partsOfComputing(trace: Trace, refine: (step: PathStep) => Partial<PathPart>): readonly PathPart[] {
   const { slice, fromNs, toNs } = stretchesOf(trace);
   const loaded = loadedRange(trace);
   const { first, end } = stretchesIn(trace, thread, loaded.fromNs, loaded.toNs);
@@ -51,5 +55,12 @@ export function partsOfComputing(trace: Trace, thread: ThreadIndex, refine: (ste
     }
   }
   for (const [source, { name, ns }] of shortSums) parts.push({ what: 'ran', name, location: sourceLocation(trace, source), ns });
-  return parts;
+  return [...parts, remainingCpuWait(trace, parts)];
+}
+
+/** The wait for a CPU within the short stretches, which have no details. Their time is in the other parts. */
+function remainingCpuWait(trace: Trace, parts: readonly PathPart[]): PathPart {
+  const { fromNs, toNs } = loadedRange(trace);
+  const cpuWaitNs = timeByState(trace, thread, fromNs, toNs).cpuWait - (sumOfTimes(parts).cpuWaitNs ?? 0);
+  return { what: 'ran', name: '', location: null, ns: 0, cpuWaitNs };
 }

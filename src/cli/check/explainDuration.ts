@@ -6,7 +6,7 @@ import { mayExplainRun } from '../../analysis/path/mayExplainRun.ts';
 import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
 import type { StepList } from '../../analysis/path/stepList.ts';
 import { withoutPauses } from '../../analysis/pausable.ts';
-import { computingThreadOf, partsOfComputing } from '../../analysis/workload/computingRun.ts';
+import { mostlyComputes, partsOfComputing } from '../../analysis/workload/computingRun.ts';
 import { timeOfRequests } from '../../analysis/workload/requestTime.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Workload } from '../../protocol/workload.ts';
@@ -28,8 +28,8 @@ const maxBriefSlices = 100_000;
 export function explainDuration(trace: Trace, isBrief: boolean): Explanation {
   if (endsArbitrarily(trace) || (isBrief && !mayExplainRun(trace))) return { steps: null, path: [], parts: [] };
   // With values, the outcome names a call by its inputs, which it finds on the path.
-  const thread = isBrief && trace.values === undefined ? computingThreadOf(trace) : -1;
-  if (thread >= 0) return { steps: null, path: [], parts: partsOfComputing(trace, thread, (step) => detailOfStep(trace, step)) };
+  const needsOnlySums = isBrief && trace.values === undefined && mostlyComputes(trace);
+  if (needsOnlySums) return { steps: null, path: [], parts: partsOfComputing(trace, (step) => detailOfStep(trace, step)) };
   const steps = criticalPath(trace);
   const path = condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
   return { steps, path, parts: path };

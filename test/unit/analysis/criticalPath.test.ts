@@ -72,6 +72,13 @@ describe('criticalPath', () => {
     },
   );
 
+  it('is searched for the report of a run whose worker computes, because the run may not have waited for it', () => {
+    const main = `A: spawn(B) ${sleeps}${idle(1000)}${wakes} exit`;
+    const worker = `B:${idle(1)}enter(g) b1${idle(950)}exit(g) exit`;
+    const trace = traceFromText(`${main}\n${worker}`, { ...normalExit, atNs: 1001e6 });
+    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/of which f .* waited/);
+  });
+
   it('is not called cut if it starts with the run', () => {
     expect(extentOfPath(createCheckReport(traceFromText('A: a1 a2 exit', normalExit), null))).toBe('');
   });

@@ -172,6 +172,14 @@ describe('a run that has waited for a CPU', () => {
     expect([headlineOf(trace), createCheckReport(trace, null).outcome]).toEqual([text, `Exit code 0 after ${text}.`]);
   });
 
+  it('says so after a run of many short callbacks, which is explained by its sums', () => {
+    const trace = runOf((records) => {
+      for (let atMs = 0; atMs < 2000; atMs += 0.5) callback(records, atMs, atMs + 0.5);
+    }, starved);
+    const { criticalPath, outcome } = createCheckReport(trace, null, { isBrief: true });
+    expect([criticalPath, outcome]).toEqual([[], expect.stringContaining('of which 1.50 s went into waiting for a CPU')]);
+  });
+
   it.each([
     [0, '2.00 s, with 1 finding', expect.stringContaining('the machine was busy')],
     [7, expect.stringContaining('its threads needed more CPUs'), undefined],
