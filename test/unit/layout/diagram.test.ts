@@ -96,7 +96,10 @@ describe('properties', () => {
   it('folding hides no change of a band, and each message is drawn or counted', async () => {
     let folds = 0;
     const states = fc.array(fc.tuple(fc.nat(900), fc.nat(2), fc.constantFrom('a', 'b', 'c')), { maxLength: 8 });
-    const property = fc.property(arbitrarySteps(3, 900, 0), states, (messages, changes) => {
+    const runs = arbitrarySteps(3, 900, 0);
+    // Random runs can all be too short for folds.
+    const examples = await fc.sample(fc.tuple(runs, states), { seed: 1, numRuns: 15 });
+    const property = fc.property(runs, states, (messages, changes) => {
       const steps: NodeStep[] = [...messages];
       for (const [at, node, role] of changes) steps.splice(at, 0, { kind: 'state', node, state: { role } });
       const graph = graphOf(traceOfThreads(3, steps));
@@ -113,7 +116,7 @@ describe('properties', () => {
       expect(counted + folded.arrows.filter(({ fromX }) => isOutside(fromX)).length).toBe(open.arrows.length);
       folds += folded.folds.length;
     });
-    await fc.assert(property, { numRuns: byEffort(20, 40) });
+    await fc.assert(property, { examples, numRuns: examples.length + byEffort(20, 40) });
     expect(folds).toBeGreaterThan(10);
   });
 });
