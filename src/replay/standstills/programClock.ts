@@ -5,6 +5,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
 import type { Command } from '../../model/trace/commands.ts';
+import type { CounterTable } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { PromiseFacts } from '../../model/trace/promiseFacts.ts';
@@ -98,7 +99,6 @@ function lastWorkBefore({ slices, tasks, threads }: Trace, pauses: PausesByThrea
 function removeStandstills(trace: Trace, standstills: readonly Standstill[]): Trace {
   const convert: Convert = (clockNs) => traceTime(standstills, clockNs);
   const range = <Range extends TimeRange>(each: Range): Range => ({ ...each, fromNs: convert(each.fromNs), toNs: convert(each.toNs) });
-  const { counters } = trace;
   return {
     ...trace,
     header: { ...convertHeader(trace.header, convert), standstills },
@@ -118,8 +118,22 @@ function removeStandstills(trace: Trace, standstills: readonly Standstill[]): Tr
     observations: trace.observations.map((each) => convertObservation(each, convert)),
     ...(trace.commands && { commands: trace.commands.map((each) => convertCommand(trace, each, convert)) }),
     promises: convertPromises(trace.promises, convert, trace.header.durationNs),
-    counters: { ...convertTable(counters, convert), series: counters.series.map((each) => ({ ...each, endNs: convert(each.endNs) })) },
+    counters: convertCounters(trace.counters, convert),
   };
+}
+
+/** The samples of a standstill all start at the same time, so only the last of them stays. */
+function convertCounters(counters: CounterTable, convert: Convert): CounterTable {
+  const fromNs = counters.fromNs.toArray().map(convert);
+  const kept: number[] = [];
+  const series = counters.series.map((each) => {
+    const firstSample = kept.length;
+    for (let sample = each.firstSample; sample < each.endSample; sample++)
+      if (sample + 1 === each.endSample || fromNs[sample + 1] > fromNs[sample]) kept.push(sample);
+    return { ...each, firstSample, endSample: kept.length, endNs: convert(each.endNs) };
+  });
+  const select = (column: ArrayLike<number>): Float64Array => Float64Array.from(kept, (sample) => column[sample]);
+  return { series, count: kept.length, fromNs: Times.view(select(fromNs)), value: select(counters.value) };
 }
 
 function convertTable<Table extends object>(table: Table, convert: Convert): Table {

@@ -39,6 +39,13 @@ describe('RunReplay', () => {
     );
   });
 
+  it('keeps the samples of a counter in order if a debugger has held the program during one', () => {
+    const requestThenPause = [30, 43, 18].map((kind) => ({ kind, passed: 0, a: 0, b: kind === 18 ? 4 : 0 }));
+    const frames = framesOf([requestThenPause, [{ kind: 0, passed: 1, a: 0, b: 0 }]]);
+    const trace = replay(testManifest, [{ frames, cutBytes: 3 }]);
+    expect([trace.header.standstills?.length, trace.counters.series.length, checkTrace(trace)]).toEqual([1, 1, []]);
+  });
+
   it('uses the time range of the whole trace for the first part, and reports lost records only at the end', () => {
     const frames = framesOf([[{ kind: 0, passed: 5, a: 0, b: 0 }], [{ kind: 0, passed: 5, a: 0, b: 0 }]]);
     const run = new RunReplay({ ...testManifest, ended: { atNs: 9_000, code: 0, signal: null } }, [{ frames, cutBytes: 0 }]);
