@@ -20,7 +20,7 @@ export function changeV8(setting: V8Setting): void {
   if (cachedDataVersionTag() !== flags) changed.add(setting);
 }
 
-/** The code cache is saved only if the flags are those of the start. */
+/** Call this before saving the code cache. V8 rejects code that was saved with different flags. */
 export function restoreV8(which: readonly V8Setting[] = [...changed]): void {
   for (const setting of which) if (changed.delete(setting)) setFlagsFromString(settings[setting].off);
 }
