@@ -11,6 +11,7 @@ import { ensureRunners } from '../../support/runners/packages.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 
+// The last test waits until the sockets have closed. Vitest kills its worker after the tests, wherever the event loop is.
 const tests = `const assert = require('node:assert');
 it('has a DOM', () => new Promise((done) => window.setTimeout(done, 10, window.document.body.tagName)));
 it('fakes timers', async () => {
@@ -23,7 +24,8 @@ it('fakes timers', async () => {
 });
 globalThis.TextEncoder ??= require('node:util').TextEncoder;
 const request = require('supertest');
-it('serves', async () => void (await request((_, response) => response.end('hello')).get('/').expect('hello')));`;
+it('serves', async () => void (await request((_, response) => response.end('hello')).get('/').expect('hello')));
+it('ends', () => new Promise((done) => setTimeout(done, 50)));`;
 
 const windows = { jsdom: "new (require('jsdom').JSDOM)().window", 'happy-dom': "new (require('happy-dom').Window)()" };
 const sinon = `{ ${[
