@@ -90,6 +90,13 @@ describe('in a stream', () => {
     await fc.assert(property, { numRuns: 30 });
   });
 
+  it('a little-endian length is not taken for the start of another protocol', () => {
+    const ofLength = (bytes: number) => prefixed(Buffer.from('{"kind":"vote"}'.padEnd(bytes)), 'writeUInt32LE');
+    const lengths = Array.from({ length: 1000 }, (_, index) => index + 15);
+    const unnamed = lengths.filter((bytes) => namesIn([Buffer.concat([ofLength(bytes), ofLength(15)])]).length !== 2);
+    expect(unnamed).toEqual([]);
+  });
+
   it.each([
     ['{"id":1,"params":{"type":"inner"},"method":"outer"}', 'outer'],
     ['{"method":"second","type":"first"}', 'first'],

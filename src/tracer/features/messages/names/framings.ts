@@ -4,7 +4,7 @@ import { maxNamesPerWrite } from '../../../../model/trace/nodes.ts';
 import { refuse } from '../../../base/refusals.ts';
 import { nameInClone } from './cloneNames.ts';
 import { type EngineIoLayer, layerOfRequest, nameInEngineIo } from './engineIoNames.ts';
-import { endsJson, nameInSocketIo, startsJson } from './jsonNames.ts';
+import { endsJson, nameInSocketIo, startsJson, startsWithLength } from './jsonNames.ts';
 import type { MessageNames } from './messageNames.ts';
 import { nameInMqtt } from './mqttNames.ts';
 import { nameInPacket } from './packetNames.ts';
@@ -191,7 +191,7 @@ export class Framing {
     const big = lengthIn(header, 0, 4, false);
     const little = lengthIn(header, 0, 4, true);
     const start = fromCharCode(header[0]!, header[1]!, header[2]!, header[3]!, header[4]!);
-    if ((header[0] === 0 || header[3] === 0) && (startsJson(header[4]!) || header[4] === 0xff)) {
+    if (startsWithLength(header, header.length)) {
       this.#protocol = big <= little ? 'bigEndian' : 'littleEndian';
       this.#startBody(big <= little ? big : little);
       this.#readBody(start, 4);

@@ -23,6 +23,11 @@ export function startsJson(byte: number): boolean {
   return byte === openBrace || byte === openBracket;
 }
 
+/** Whether the first five bytes are a length in either byte order, followed by JSON or by the format of V8. */
+export function startsWithLength(head: ArrayLike<number>, length: number): boolean {
+  return length > 4 && (head[0] === 0 || head[3] === 0) && (startsJson(head[4]!) || head[4] === 0xff);
+}
+
 export function endsJson(byte: number): boolean {
   return byte === closeBrace || byte === closeBracket;
 }

@@ -1,6 +1,6 @@
 // Names the packets of MQTT 3 and 5 after their type and their topic.
 
-import { nameInJson, textOf } from './jsonNames.ts';
+import { nameInJson, startsWithLength, textOf } from './jsonNames.ts';
 import type { MessageNames } from './messageNames.ts';
 
 /** By the upper four bits of the first byte. */
@@ -10,11 +10,18 @@ const packetTypes = `- CONNECT CONNACK PUBLISH PUBACK PUBREC PUBREL PUBCOMP SUBS
 /** Whether the first write of a stream is the CONNECT of a client, or the CONNACK of a broker. `bytes`: of the write. */
 export function startsMqtt(head: Uint8Array, length: number, bytes: number): boolean {
   if (length < 4) return false;
-  // In version 5, the properties and their length follow the two bytes.
-  if (head[0] === 0x20) return head[2]! <= 1 && (head[1] === 2 ? head[3]! <= 5 : head[1] === head[4]! + 3 && head[1]! + 2 <= bytes);
+  if (head[0] === 0x20) return isConnack(head, length, bytes);
   const name = head[1]! < 0x80 ? 4 : 5;
   const start = head[0] === 0x10 && length >= name + 4 ? textOf(head, name, name + 4) : '';
   return start === 'MQTT' || start === 'MQIs';
+}
+
+function isConnack(head: Uint8Array, length: number, bytes: number): boolean {
+  if (head[2]! > 1) return false;
+  // In version 3, its four bytes are also the little-endian length 544.
+  if (head[1] === 2) return head[3]! <= 5 && !startsWithLength(head, length);
+  // In version 5, the properties and their length follow the two bytes.
+  return head[1] === head[4]! + 3 && head[1]! + 2 <= bytes;
 }
 
 /** `first`: the first byte of the packet. `body`: what follows its length. */

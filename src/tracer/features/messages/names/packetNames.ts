@@ -3,7 +3,7 @@
 import { maxNameLength } from '../../../../model/trace/nodes.ts';
 import { layerOfRequest, nameInEngineIo } from './engineIoNames.ts';
 import { announcesForm, nameInForm } from './formNames.ts';
-import { answerInJson, nameInJson, nameInSocketIo, startsJson, textOf } from './jsonNames.ts';
+import { answerInJson, nameInJson, nameInSocketIo, startsJson, startsWithLength, textOf } from './jsonNames.ts';
 import type { MessageNames } from './messageNames.ts';
 import { keywordOf } from './nameTexts.ts';
 import { offerNumbers } from './textNumbers.ts';
@@ -61,15 +61,16 @@ export function nameInPacket(head: Uint8Array, length: number, names: MessageNam
 
 /** Whether the first write of a stream shows that each write is such a message. */
 export function isPacket(head: Uint8Array, length: number): boolean {
+  if (startsWithLength(head, length)) return false;
   const keyword = keywordIn(head, length);
-  // The start of an upgrade to a WebSocket, of a length in four bytes, or of a command of Redis.
-  if (keyword === '') return head[0] === 0x22 || (findJson(head, length) > 0 && !hasOtherFraming(head, length));
+  if (keyword === '') return head[0] === 0x22 || (findJson(head, length) > 0 && !hasOtherFraming(head));
+  // The start of an upgrade to a WebSocket.
   return !'HTTP'.startsWith(keyword) && !'GET /'.startsWith(textOf(head, 0, length < 5 ? length : 5));
 }
 
-function hasOtherFraming(head: Uint8Array, length: number): boolean {
-  const isAfterLength = (head[0] === 0 || head[3] === 0) && length > 4 && (startsJson(head[4]!) || head[4] === 0xff);
-  return isAfterLength || startsJson(head[0]!) || head[0] === 0x2a || textOf(head, 0, 5) === 'Conte';
+/** A line of JSON, a command of Redis, or a header of the Language Server Protocol. */
+function hasOtherFraming(head: Uint8Array): boolean {
+  return startsJson(head[0]!) || head[0] === 0x2a || textOf(head, 0, 5) === 'Conte';
 }
 
 /** Whether the bytes start with the first line of an HTTP message. */
