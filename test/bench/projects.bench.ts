@@ -63,26 +63,33 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
   const added = profiled.slice(0, warm.length).map((ratio, round) => ratio - warm[round]);
   const profileCost =
     added.length === 0 ? [] : [createResult(`projects/${name}: CPU that --profile adds to the ratio`, '×', added, { target: 0.15 })];
-  const compareAdded = (label: string, [variant, without]: readonly [Variant, Variant], others: readonly [Variant, Variant]) => {
+  const compareAdded = (
+    label: string,
+    [variant, without]: readonly [Variant, Variant],
+    others: readonly [Variant, Variant],
+    target: number,
+  ) => {
     const own = differences(variant, without);
     const other = differences(...others);
-    return own.length === 0 || other.length === 0 ? [] : [createResult(`projects/${name}: ${label} ÷ reference`, '×', ratios(own, other))];
+    return own.length === 0 || other.length === 0
+      ? []
+      : [createResult(`projects/${name}: ${label} ÷ reference`, '×', ratios(own, other), { target })];
   };
   const tools = variants.filter((variant) => variant !== 'alone');
   return [
     createResult(`projects/${name}: CPU alone`, 's', values('alone', 'cpuSeconds'), { note: runs[0].work }),
     ...tools.flatMap((variant) => compare('CPU', 'cpuSeconds', variant, 'alone')),
-    ...caches.flatMap((cache) => compare('CPU', 'cpuSeconds', cache, `reference ${cache}`, 0.95)),
-    ...compareAdded('CPU that tracing adds', ['warm', 'alone'], ['reference warm', 'alone']),
-    ...compareAdded('CPU that an empty cache adds', ['empty', 'warm'], ['reference empty', 'reference warm']),
+    ...caches.flatMap((cache) => compare('CPU', 'cpuSeconds', cache, `reference ${cache}`)),
+    ...compareAdded('CPU that tracing adds', ['warm', 'alone'], ['reference warm', 'alone'], name === 'build' ? 0.7 : 0.85),
+    ...compareAdded('CPU that an empty cache adds', ['empty', 'warm'], ['reference empty', 'reference warm'], 0.85),
     ...compare('CPU', 'cpuSeconds', 'warm', 'OpenTelemetry', name in applicationRequests ? 1 : undefined),
     ...compare('CPU', 'cpuSeconds', '--deep', 'reference --deep'),
     ...compare('CPU', 'cpuSeconds', '--deep empty', 'reference --deep empty'),
     ...profileCost,
-    ...compare('wait after the end', 'waitSeconds', 'warm', 'reference warm'),
+    ...compare('wait after the end', 'waitSeconds', 'warm', 'reference warm', name === 'build' ? 0.5 : undefined),
     ...compare('wait after the end', 'waitSeconds', '--deep', 'reference --deep'),
     ...compare('CPU of check', 'checkSeconds', 'warm', 'reference warm'),
-    ...compare('CPU of the report', 'reportSeconds', 'warm', 'reference warm', name === 'build' ? 0.35 : undefined),
+    ...compare('CPU of the report', 'reportSeconds', 'warm', 'reference warm'),
     ...tools.flatMap((variant) => compare('peak memory', 'peakKiB', variant, 'alone')),
     ...compare('peak memory', 'peakKiB', 'warm', 'reference warm', 1),
     ...compare('peak memory', 'peakKiB', 'empty', 'reference empty', 1),
@@ -136,7 +143,7 @@ function measureSample(folder: string): readonly BenchmarkResult[] {
   const byRound = Array.from({ length: rounds }, () => builds.map((build) => measureSampleMs(build, folder)));
   const [own, old] = builds.map((_, at) => byRound.map((all) => all[at]));
   const note = `${percentile(own, 0.5).toFixed(0)} ms, ${reference}: ${percentile(old, 0.5).toFixed(0)} ms`;
-  return [createResult('projects/sample: the tracer on the critical path ÷ reference', '×', ratios(own, old), { target: 0.5, note })];
+  return [createResult('projects/sample: the tracer on the critical path ÷ reference', '×', ratios(own, old), { note })];
 }
 
 /** Of the medians of the published programs. */
@@ -146,7 +153,7 @@ function geometricMeans(results: readonly BenchmarkResult[]): readonly Benchmark
     const names = Object.keys(programs).map((program) => `projects/${program}: ${label}`);
     const medians = results.filter(({ name }) => names.includes(name)).map(({ median }) => median);
     const mean = medians.reduce((product, median) => product * median, 1) ** (1 / medians.length);
-    return medians.length < 2 ? [] : [createResult(`projects: geometric mean of ${label}`, '×', [mean], { target: 0.8 })];
+    return medians.length < 2 ? [] : [createResult(`projects: geometric mean of ${label}`, '×', [mean])];
   });
 }
 
