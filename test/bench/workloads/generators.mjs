@@ -8,7 +8,7 @@ function* upTo(count) {
 let sum = 0;
 if (process.argv[2] === 'iterator') for (const value of upTo(1e7)) sum += value;
 else {
-  const Effect = createRequire(new URL('../../packages/libraries/', import.meta.url))('effect/Effect');
+  const Effect = createRequire(new URL('../../packages/libraries/', import.meta.url))('effect3/Effect');
   await Effect.runPromise(
     Effect.gen(function* () {
       for (let value = 0; value < 300_000; value++) sum += yield* Effect.sync(() => value);

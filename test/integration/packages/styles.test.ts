@@ -15,7 +15,8 @@ const cwd = join(import.meta.dirname, '../../packages/libraries/programs/styles'
 describe.each([
   ['await', 'deadlock', 'exited-early'],
   ['scheduler', 'deadlock', 'never-settled'],
-  ['effect', 'deadlock', 'never-settled'],
+  ['effect', 'deadlock', 'exited-early'],
+  ['effect3', 'deadlock', 'never-settled'],
   ['effection', 'deadlock', 'exited-early'],
   ['saga', 'exited-early', 'exited-early'],
 ])('%s', (style, ofDeadlock, ofHang) => {

@@ -1,11 +1,12 @@
 import * as Effect from 'effect/Effect';
+import * as Semaphore from 'effect/Semaphore';
 import { seats, utensilsOf, waitsForBell } from './scenario.mjs';
 
-const utensils = seats.map(() => Effect.unsafeMakeSemaphore(1));
+const utensils = seats.map(() => Semaphore.makeUnsafe(1));
 const diner = (seat) =>
   Effect.gen(function* () {
     const [left, right] = utensilsOf(seat, utensils);
-    if (waitsForBell(seat)) yield* Effect.async(() => {}); // hang
+    if (waitsForBell(seat)) yield* Effect.callback(() => {}); // hang
     yield* left.take(1);
     yield* Effect.sleep(5);
     yield* right.take(1); // deadlock
@@ -19,4 +20,4 @@ const main = Effect.gen(function* () {
   yield* Effect.ignore(dropped);
   yield* Effect.all(seats.map(diner), { concurrency: 2 });
 });
-Effect.runPromise(main);
+await Effect.runPromise(main);
