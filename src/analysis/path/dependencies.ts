@@ -53,7 +53,7 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   // The code in which the wait began is more than a guess.
   for (const point of hasCause ? [] : presumedCauses(trace, block, wait))
     add('waited', point?.isGuess && point.block === since?.block ? { ...point, isGuess: since.isGuess === true } : point, -1, true);
-  if (!hasCause && incidentalTimersOf(trace).has(block) && since?.block !== blockOf(trace, block, -1))
+  if (incidentalTimersOf(trace).has(block) && since?.block !== blockOf(trace, block, -1))
     add('ready', endOfBlock(trace, blockOf(trace, block, -1)), -1, true);
   const isNextCallback = taskKinds[tasks.kind[slices.task[block]]] === 'io' && slices.previous[block] >= 0;
   if (found.length === 0 || !isUnknownAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since, -1, isNextCallback);

@@ -1,13 +1,16 @@
 // Explains a run that mostly computes by the sums of its functions. Its critical path would say the same, and costs much more.
 
+import { callbackCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { heldFrom } from '../account/readiness.ts';
 import { timeByState } from '../account/threadStates.ts';
-import { busyTime } from '../blocks/blocks.ts';
+import { blocksOf, busyTime } from '../blocks/blocks.ts';
 import { namingTaskOf } from '../path/busyCode.ts';
 import { minPartOfRun } from '../path/mayExplainRun.ts';
 import type { PathPart } from '../path/pathParts.ts';
@@ -25,7 +28,19 @@ const thread: ThreadIndex = 0;
 export function mostlyComputes(trace: Trace): boolean {
   const { fromNs, toNs } = loadedRange(trace);
   const shares = trace.threads.map((_, each) => busyTime(trace, each, fromNs, toNs) / (toNs - fromNs));
-  return shares[thread] > 1 - minPartOfRun && shares.every((share, each) => each === thread || share < minPartOfRun);
+  const isOnlyBusyThread = shares.every((share, each) => (each === thread ? share > 1 - minPartOfRun : share < minPartOfRun));
+  return isOnlyBusyThread && !hasLongWait(trace, (toNs - fromNs) * minPartOfRun);
+}
+
+/** Whether a timer or an operation took so long by itself. The busy code may then be a loop in the background. O(blocks). */
+function hasLongWait(trace: Trace, minNs: Nanoseconds): boolean {
+  const { slices, tasks } = trace;
+  return blocksOf(trace)[thread].some((block) => {
+    const [task, previous] = [slices.task[block], slices.previous[block]];
+    if (!callbackCodes.has(tasks.kind[task])) return false;
+    const sinceNs = previous < 0 ? tasks.createdNs.at(task) : slices.endNs.at(previous);
+    return slices.startNs.at(block) - sinceNs >= minNs && heldFrom(trace, block, sinceNs) - sinceNs >= minNs;
+  });
 }
 
 function loadedRange({ header }: Trace): TimeRange {

@@ -7,6 +7,7 @@ import { needsProfile } from '../../../src/analysis/path/needsProfile.ts';
 import { condensePath, longestParts, type PathPart } from '../../../src/analysis/path/pathParts.ts';
 import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
 import { createCheckReport, extentOfPath } from '../../../src/cli/check/checkReport.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -77,6 +78,36 @@ describe('criticalPath', () => {
     const worker = `B:${idle(1)}enter(g) b1${idle(950)}exit(g) exit`;
     const trace = traceFromText(`${main}\n${worker}`, { ...normalExit, atNs: 1001e6 });
     expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/of which f .* waited/);
+  });
+
+  it('is searched for the report of a run that waits for a timer beside a busy loop', () => {
+    const loop = `before(i)${idle(5)}after(i) `.repeat(200);
+    const trace = traceFromText(`A: call(setInterval) init(i,Timeout) ${sleeps} ${loop}${wakes} exit`, { ...normalExit, atNs: 1005e6 });
+    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/of which f .* waited/);
+  });
+
+  it('does not follow an overdue interval that has run once more after the last work', () => {
+    const { timerOverdue } = observationTypes;
+    const thread = segmentOf({}, (records) => {
+      records.string('Timeout');
+      records.sourceFile('/app/app.ts', [site('call', 'setInterval', 1), site('call', 'setTimeout', 2)]);
+      for (const source of [1, 2]) {
+        records.createdAt(source);
+        records.asyncInit(0, source + 1, 1, 1);
+      }
+      const runTick = (atNs: number, dueNs: number) => {
+        records.asyncBefore(atNs, 2);
+        records.observation(atNs, timerOverdue.code, 0, timerOverdue.fields.encode({ dueNs }));
+        records.asyncAfter(atNs + 5e6, 2);
+      };
+      for (let atNs = 5e6; atNs < 495e6; atNs += 5e6) runTick(atNs, atNs - 4e6);
+      records.asyncBefore(495e6, 3);
+      records.asyncAfter(500e6, 3);
+      runTick(500e6, 491e6);
+      records.end(505e6, 0, 0);
+    });
+    const trace = replay({ ...testManifest, ended: { ...normalExit, atNs: 505e6 } }, [thread]);
+    expect(longestParts(condensePath(criticalPath(trace)))[0]).toMatchObject({ what: 'waited', location: { line: 2 } });
   });
 
   it('is not called cut if it starts with the run', () => {
