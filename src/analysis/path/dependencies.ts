@@ -9,7 +9,7 @@ import { pointBeforeCall } from '../attribution/lastCode.ts';
 import { arrivalsIn, isAccept, originOf } from '../blocks/arrivals.ts';
 import { blockOf, endOfBlock, type Point, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { detailOf, threadHas } from '../coverage.ts';
-import { incidentalTimersOf } from './lastWork.ts';
+import { incidentalTimersOf, isLastTickOfIdleThread } from './lastWork.ts';
 import { endOfPreviousCommand, guessCause, type PresumedCause, presumedCauses } from './presumedCauses.ts';
 
 export interface Dependency extends PresumedCause {
@@ -53,7 +53,8 @@ export function dependenciesOf(trace: Trace, block: SliceIndex): readonly Depend
   // The code in which the wait began is more than a guess.
   for (const point of hasCause ? [] : presumedCauses(trace, block, wait))
     add('waited', point?.isGuess && point.block === since?.block ? { ...point, isGuess: since.isGuess === true } : point, -1, true);
-  if (incidentalTimersOf(trace).has(block) && since?.block !== blockOf(trace, block, -1))
+  const mayBeIncidental = !hasCause || isLastTickOfIdleThread(trace, block);
+  if (mayBeIncidental && incidentalTimersOf(trace).has(block) && since?.block !== blockOf(trace, block, -1))
     add('ready', endOfBlock(trace, blockOf(trace, block, -1)), -1, true);
   const isNextCallback = taskKinds[tasks.kind[slices.task[block]]] === 'io' && slices.previous[block] >= 0;
   if (found.length === 0 || !isUnknownAccept(trace, since)) add(hasCause ? 'ready' : 'waited', since, -1, isNextCallback);

@@ -49,6 +49,12 @@ export const incidentalTimersOf: (trace: Trace) => ReadonlySet<SliceIndex> = onc
   return found;
 });
 
+/** An overdue interval runs once more after the last work. Earlier ticks, and one that ends the thread, may be the work itself. */
+export function isLastTickOfIdleThread(trace: Trace, block: SliceIndex): boolean {
+  const { slices, tasks, threads } = trace;
+  return tasks.lastSlice[slices.task[block]] === block && threads[threadOfSlice(trace, block)].isFinished;
+}
+
 /**
  * The last point up to `last` that may have caused a callback at `atNs`, and did not run by the clock alone. Code that has closed a handle
  * is preferred to later code that has not reached outside. Null if there is none nearby.

@@ -86,7 +86,11 @@ describe('criticalPath', () => {
     expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/of which f .* waited/);
   });
 
-  it('does not follow an overdue interval that has run once more after the last work', () => {
+  it.each([
+    ['does not follow an overdue interval that has run once more after the last work', 1, { what: 'waited', location: { line: 2 } }],
+    ['follows an overdue interval that has gone on after the last other work', 5, { what: 'ran', location: { line: 1 } }],
+  ])('%s', (_, laterTicks, longest) => {
+    const endNs = 500e6 + laterTicks * 5e6;
     const { timerOverdue } = observationTypes;
     const thread = segmentOf({}, (records) => {
       records.string('Timeout');
@@ -104,10 +108,11 @@ describe('criticalPath', () => {
       records.asyncBefore(495e6, 3);
       records.asyncAfter(500e6, 3);
       runTick(500e6, 491e6);
-      records.end(505e6, 0, 0);
+      for (let atNs = 505e6; atNs < endNs; atNs += 5e6) runTick(atNs, atNs - 4e6);
+      records.end(endNs, 0, 0);
     });
-    const trace = replay({ ...testManifest, ended: { ...normalExit, atNs: 505e6 } }, [thread]);
-    expect(longestParts(condensePath(criticalPath(trace)))[0]).toMatchObject({ what: 'waited', location: { line: 2 } });
+    const trace = replay({ ...testManifest, ended: { ...normalExit, atNs: endNs } }, [thread]);
+    expect(longestParts(condensePath(criticalPath(trace)))[0]).toMatchObject(longest);
   });
 
   it('is not called cut if it starts with the run', () => {
