@@ -28,7 +28,7 @@ const thread: ThreadIndex = 0;
 export function mostlyComputes(trace: Trace): boolean {
   const { fromNs, toNs } = loadedRange(trace);
   const shares = trace.threads.map((_, each) => busyTime(trace, each, fromNs, toNs) / (toNs - fromNs));
-  const isOnlyBusyThread = shares.every((share, each) => (each === thread ? share > 1 - minPartOfRun : share < minPartOfRun));
+  const isOnlyBusyThread = shares[thread] > 1 - minPartOfRun && shares.every((share, each) => each === thread || share < minPartOfRun);
   return isOnlyBusyThread && !hasLongWait(trace, (toNs - fromNs) * minPartOfRun);
 }
 
