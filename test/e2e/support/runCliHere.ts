@@ -26,7 +26,7 @@ interface Place {
  */
 export async function runCliHere(place: string | Place, ...args: readonly string[]): Promise<ProcessResult> {
   const { cwd, env = process.env, dist = built } = typeof place === 'string' ? { cwd: place } : place;
-  const before = { cwd: process.cwd(), env: process.env, listeners: signalListeners() };
+  const before = { cwd: process.cwd(), env: process.env, listeners: processListeners() };
   const [own, program] = [captureOwnOutput(), captureProgram()];
   process.chdir(cwd);
   process.env = env;
@@ -37,16 +37,16 @@ export async function runCliHere(place: string | Place, ...args: readonly string
     return { stdout: stdout + own.stdout, stderr: stderr + own.stderr, code, signal: program.signal };
   } finally {
     for (const spy of [...own.spies, ...program.spies]) spy.mockRestore();
-    for (const [name, listener] of signalListeners()) process.off(name, listener);
+    for (const [name, listener] of processListeners()) process.off(name, listener);
     for (const [name, listener] of before.listeners) process.on(name, listener);
-    process.off('exit', saveNoCode).chdir(before.cwd);
+    process.chdir(before.cwd);
     process.env = before.env;
     process.exitCode = undefined;
   }
 }
 
-function signalListeners() {
-  const names = process.eventNames().filter((name) => String(name).startsWith('SIG'));
+function processListeners() {
+  const names = process.eventNames().filter((name) => name === 'exit' || String(name).startsWith('SIG'));
   return names.flatMap((name) => process.rawListeners(name).map((listener) => [name, listener]));
 }
 
