@@ -110,6 +110,11 @@ export class SegmentFile {
     return isWritten;
   }
 
+  /** Updates the time of the last change, which writes to mapped pages don't. Never throws. */
+  touch(): void {
+    this.#attempt(() => this.#write(segmentHeader(), 0));
+  }
+
   #attempt(write: () => void): boolean {
     try {
       this.open();

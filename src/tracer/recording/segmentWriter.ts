@@ -293,6 +293,8 @@ export class SegmentWriter {
 
   #rotate(time: number): void {
     requireStack();
+    // Once the next file exists, this one can expire by its time.
+    this.#file.touch();
     const next = this.#createFile(this.#fileIndex + 1);
     if (!next.hasSpace(0)) {
       // Out of descriptors, or without the right to create files (`process.setuid`): the thread continues in the same file if it can.

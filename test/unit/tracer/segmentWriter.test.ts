@@ -1,9 +1,9 @@
 // Segment files of a thread: gaps, rotation and limits, and the trace that can still be read.
 
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { pauseRecording, resumeRecording } from '../../../src/host/runFolder/pauseAndResume.ts';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -13,6 +13,7 @@ import { divideRun, excerptOf } from '../../../src/model/trace/excerpt.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { nodeDescriptors } from '../../../src/tracer/recording/openSegment.ts';
 import { SegmentWriter } from '../../../src/tracer/recording/segmentWriter.ts';
 import { site, testManifest } from '../../support/recordStream.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
@@ -176,6 +177,22 @@ describe('SegmentWriter, in several files', () => {
     expect(trace.header.gaps).toEqual([expect.stringContaining('were dropped to keep the recording within its time or size limit')]);
     // No records are missing in the remaining part: every call has its two slices.
     expect(trace.slices.count).toBeGreaterThanOrEqual(calls * 2);
+  });
+
+  it('updates the time of a file before the next one exists, from when on the launcher may delete it', () => {
+    const thread = new Thread({ ...noLimits, keepNs: second });
+    thread.segments.flush();
+    const first = join(folder, readdirSync(folder).find((name) => name !== manifestFileName)!);
+    utimesSync(first, 0, 0);
+    const { open } = nodeDescriptors;
+    const timesMs = [];
+    using _ = vi.spyOn(nodeDescriptors, 'open').mockImplementation((path, flags) => {
+      timesMs.push(statSync(first).mtimeMs);
+      return open(path, flags);
+    });
+    thread.segments.applyPolicy(second);
+    expect(timesMs[0]).toBeGreaterThan(0);
+    thread.endRun();
   });
 
   it('reads rotated files as one trace when none has been deleted', () => {
