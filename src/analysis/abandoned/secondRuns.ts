@@ -25,7 +25,9 @@ const maxBlocks = 64;
 const maxCandidates = 30;
 
 const callsByLane = oncePerTrace(({ tasks, lanes }) => sortIntoBuckets(tasks.count, lanes.length, (task) => tasks.lane[task]));
-const repeatsByStart = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'callRepeated'), ({ openNs }) => openNs));
+const repeatsByOpenCall = oncePerTrace((trace) =>
+  Map.groupBy(observationsOf(trace, 'callRepeated'), ({ task, openNs }) => callStartedAt(trace, trace.tasks.thread[task], openNs)),
+);
 
 /** The first calls of its function that have started after the moment, while it was pending. */
 export function laterCallsOf(trace: Trace, { atNs }: GiveUp, call: TaskIndex): readonly TaskIndex[] {
@@ -44,8 +46,8 @@ export function retryOfCall(trace: Trace, giveUp: GiveUp, call: TaskIndex): Evid
 }
 
 /** An outgoing call to the same target that follows from the moment. */
-export function retryOfRequest(trace: Trace, giveUp: GiveUp, { startNs }: Operation): Evidence | null {
-  const repeats = repeatsByStart(trace).get(startNs) ?? [];
+export function retryOfRequest(trace: Trace, giveUp: GiveUp, { span }: Operation): Evidence | null {
+  const repeats = repeatsByOpenCall(trace).get(span) ?? [];
   const repeat = repeats.slice(0, maxCandidates).find(({ task, timeNs }) => followsFrom(trace, pointOfTask(trace, task, timeNs), giveUp));
   const index = repeat === undefined ? -1 : callStartedAt(trace, giveUp.thread, repeat.timeNs);
   return index < 0 ? null : { kind: 'span', index };
