@@ -13,4 +13,4 @@ function load(id: number): Promise<unknown> {
 }
 
 await Promise.all(Array.from({ length: 120 }, (_, id) => load(id))); // finds: unbounded-concurrency: Top-level code started so many calls that 119 waited for a connection to 127.0.0.1:…, and … of them failed.
-server.close().closeAllConnections();
+server.unref();
