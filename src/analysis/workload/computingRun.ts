@@ -36,8 +36,9 @@ export function mostlyComputes(trace: Trace): boolean {
 function hasLongWait(trace: Trace, minNs: Nanoseconds): boolean {
   const { slices, tasks } = trace;
   return blocksOf(trace)[thread].some((block) => {
-    const [task, previous] = [slices.task[block], slices.previous[block]];
+    const task = slices.task[block];
     if (!callbackCodes.has(tasks.kind[task])) return false;
+    const previous = slices.previous[block];
     const sinceNs = previous < 0 ? tasks.createdNs.at(task) : slices.endNs.at(previous);
     return slices.startNs.at(block) - sinceNs >= minNs && heldFrom(trace, block, sinceNs) - sinceNs >= minNs;
   });
