@@ -41,3 +41,6 @@ export const servedCodes: ReadonlySet<number> = new Set(servedKinds.map((kind) =
 export const handlerCodes: ReadonlySet<number> = new Set(handoffKinds.map((kind) => spanCode[kind]));
 /** The kinds of spans for which tasks work. */
 export const ownerCodes: ReadonlySet<number> = new Set([...servedCodes, spanCode.test]);
+
+/** The marks that are lines of output. */
+export const outputCodes: ReadonlySet<number> = new Set([markCode.console, markCode.stdout, markCode.stderr]);

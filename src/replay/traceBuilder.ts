@@ -13,6 +13,7 @@ import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
 import { assembleAggregates, assemblePromises } from './assemble/assemblePromises.ts';
 import { assembleSpans } from './assemble/assembleSpans.ts';
 import { LaneList } from './assemble/laneList.ts';
+import { linkPassedOnLines } from './assemble/passedOnLines.ts';
 import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
 import { activityOf } from './counters/derivedCounters.ts';
@@ -171,6 +172,10 @@ export class TraceBuilder {
     const { events } = this.#rows;
     events.unlinkAll(this.#isClosed);
     linkThreads(metadata, events);
+    linkPassedOnLines(
+      metadata.parts.map(({ replay }) => replay.pipedLines),
+      this.#rows,
+    );
     const spans = assembleSpans(metadata.parts);
     blameStalls(spans, tables.tasks, tables.slices);
     const commands = metadata.parts.flatMap(({ replay }) => replay.commands.assemble());

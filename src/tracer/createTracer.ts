@@ -4,7 +4,7 @@ import { threadId } from 'node:worker_threads';
 import { defaultThresholds, type LaunchContract } from '../model/contract/launch.ts';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
 import { compilePatternsWith } from '../model/texts/secretPatterns.ts';
-import { learnSecrets, tagFilesWith } from '../model/texts/secrets.ts';
+import { learnSecrets, tagTextsWith } from '../model/texts/secrets.ts';
 import { includeInUserCode } from '../model/userCode.ts';
 import { Clock, nativeElapsedMs } from './base/clock.ts';
 import { describeError, nameError } from './base/describeError.ts';
@@ -41,7 +41,7 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
   compilePatternsWith(ownRealm().RegExp);
   learnSecrets(process.env);
-  tagFilesWith(contract.valueSecret ?? contract.linkSecret ?? String(process.hrtime.bigint()));
+  tagTextsWith(contract.valueSecret ?? contract.linkSecret ?? String(process.hrtime.bigint()));
   includeInUserCode(contract.includedPaths ?? []);
   const isAttached = contract.attached?.program === process.pid;
   const { recorder, addon } = startRecording(launch, contract, link);
@@ -75,11 +75,11 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
   const resources = new RecordedResources(recorder, stallDetector, turns);
   resources.own.hideTimer(flushTimer);
   recorder.endLastTurn = () => stallDetector.endTurn();
-  recorder.beforeEnd = () => {
+  recorder.beforeEnd = (exitCode) => {
     resources.endJoined();
     turns?.endTurn(recorder.clock.time);
     readStates('exit');
-    topicOf('beforeEnd').publish();
+    topicOf('beforeEnd').publish(exitCode);
   };
   recorder.afterEnd = saveLazyBundles;
   const loading = guarded('functions', startLoading, recorder, contract, scope, isAttached);

@@ -10,6 +10,7 @@ import { attachedProcess } from './features/attach/installAttached.ts';
 import { callers } from './features/callers/callers.ts';
 import { outgoingCalls } from './features/calls/outgoingCalls.ts';
 import { workOrigins } from './features/calls/workOrigins.ts';
+import { failedOwners } from './features/errors/failedOwners.ts';
 import { returnedRejections } from './features/errors/returnedPromises.ts';
 import { garbageCollections } from './features/eventLoop/gcSpans.ts';
 import { loopCounters } from './features/eventLoop/loopCounters.ts';
@@ -143,6 +144,7 @@ const features: readonly Feature[] = [
   http2Messages,
   // The errors of a request precede the record of its end.
   returnedRejections,
+  failedOwners,
   serverRequests,
   handoffs,
   datagramMessages,

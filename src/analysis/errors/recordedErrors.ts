@@ -47,7 +47,7 @@ export interface RecordedError {
 }
 
 interface Description {
-  readonly facts: ErrorFacts;
+  facts: ErrorFacts;
   readonly causes: ErrorFacts[];
   readonly callers: SourceIndex[];
 }
@@ -59,15 +59,20 @@ const maxTextLength = 300;
 /** O(observations + steps × log activities). */
 export const recordedErrorsOf: (trace: Trace) => readonly RecordedError[] = oncePerTrace((trace) => {
   const described = new Map<string, Description>();
+  const messages = new MessageReader();
   const found = new Map<string, { description: Description; readonly steps: StepOfError[]; readonly activity: SpanIndex }>();
   const results = new Set<readonly StepOfError[]>();
-  for (const row of observationsOf(trace, 'error', 'errorStep', 'handlerFailed')) {
+  for (const row of observationsOf(trace, 'error', 'errorMessage', 'errorStep', 'handlerFailed')) {
     const key = `${trace.tasks.thread[row.task]} ${row.error}`;
-    if (row.kind === 'error' && row.depth === 0) described.set(key, { facts: row, causes: [], callers: [] });
+    if (row.kind === 'error' && row.depth === 0) described.set(key, messages.expect(key, { facts: row, causes: [], callers: [] }));
     const description = described.get(key);
     if (description === undefined) continue;
     if (row.kind === 'error') {
       if (row.depth > 0) description.causes.push(row);
+      continue;
+    }
+    if (row.kind === 'errorMessage') {
+      messages.add(key, row);
       continue;
     }
     if (row.kind === 'errorStep' && row.step === 'called') {
@@ -90,6 +95,28 @@ export const recordedErrorsOf: (trace: Trace) => readonly RecordedError[] = once
     thrownAt: findThrow(trace, description.facts, steps[0]),
   }));
 });
+
+/** An error is described again after a gap, or if its message has changed. A message belongs to the descriptions since the last one. */
+class MessageReader {
+  readonly #waiting = new Map<string, { readonly descriptions: Description[]; hasMessage: boolean }>();
+
+  expect(key: string, description: Description): Description {
+    const waiting = this.#waiting.get(key);
+    if (waiting === undefined || waiting.hasMessage) this.#waiting.set(key, { descriptions: [description], hasMessage: false });
+    else waiting.descriptions.push(description);
+    return description;
+  }
+
+  add(key: string, { depth, text }: Observation<'errorMessage'>): void {
+    const waiting = this.#waiting.get(key)!;
+    waiting.hasMessage = true;
+    for (const description of waiting.descriptions) {
+      const { facts, causes } = description;
+      if (depth === 0) description.facts = { ...facts, text };
+      else if (depth <= causes.length) causes[depth - 1] = { ...causes[depth - 1], text };
+    }
+  }
+}
 
 const byActivity = oncePerTrace((trace) => Map.groupBy(recordedErrorsOf(trace), ({ activity }) => activity));
 

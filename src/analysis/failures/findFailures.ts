@@ -5,6 +5,7 @@
 // rejected in the same turn and that no task has waited for since.
 
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -15,9 +16,10 @@ import { isAlarm, taskCodesOf } from '../../model/vocabulary.ts';
 import { hasOwnTests } from '../activities/runningTests.ts';
 import { threadHas } from '../coverage.ts';
 import { eventsOfKind } from '../eventsOfKind.ts';
-import { type Evidence, type Finding, findingId, relatedInPackage } from '../findings/finding.ts';
+import { type Evidence, type Finding, findingId, relatedAt, relatedInPackage } from '../findings/finding.ts';
 import { hasSucceeded } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { causalChain } from './causalChain.ts';
 import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
@@ -113,7 +115,7 @@ function describeFailure(trace: Trace, id: string, alike: readonly Occurrence[])
   const { kind, name, location, event, task } = alike[0];
   const place = trace.events.source[event];
   const isMoved = !isUserSource(trace, place) && sourceLocation(trace, place)?.file !== location?.file;
-  const passedOn = [...relatedInPackage(trace, isMoved ? place : 0), ...passedOnBy(trace, alike)];
+  const passedOn = [...relatedInPackage(trace, isMoved ? place : 0), ...failedDisposals(trace, event), ...passedOnBy(trace, alike)];
   const related = passedOn.concat(causalChain(trace, event, task, [location, ...passedOn.map((each) => each.location)]));
   const evidence = alike
     .flatMap((each): Evidence[] => [
@@ -125,6 +127,16 @@ function describeFailure(trace: Trace, id: string, alike: readonly Occurrence[])
   const isSurvived = unexpected.every((each) => hasSucceeded(trace, threadOfEvent(trace, each.event)));
   const severity = unexpected.length === 0 ? 'information' : isSurvived ? 'warning' : 'error';
   return { id, kind, name, location, severity, error: trace.strings[trace.events.name[event]], count: alike.length, evidence, related };
+}
+
+/** The later errors within a `SuppressedError`. They have the time of its mark. */
+function failedDisposals(trace: Trace, mark: EventIndex): Finding['related'] {
+  const { events, tasks } = trace;
+  const isOfMark = ({ task, timeNs }: Observation): boolean =>
+    timeNs === events.timeNs.at(mark) && tasks.thread[task] === threadOfEvent(trace, mark);
+  return observationsOf(trace, 'disposalFailed')
+    .filter(isOfMark)
+    .flatMap(({ source, text }) => relatedAt(trace, source, translatableText('A disposer then threw {0}', text)));
 }
 
 /** The functions whose promises were not handled, if the error came from another function. */

@@ -4,7 +4,7 @@
 // presumed to be passed on if no code of the user has written it to the stream, and a child has printed the same line before. A pipe cuts
 // lines anywhere, so for a part it is enough that a child has printed at all.
 
-import { eventCode, markCode } from '../../model/codes.ts';
+import { eventCode, markCode, outputCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex, SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -30,8 +30,6 @@ export interface Output {
 
 /** Stands for what a step has added to a line that is already at its limit. */
 export const unrecordedOutput = '…';
-
-const outputCodes: ReadonlySet<number> = new Set([markCode.console, markCode.stdout, markCode.stderr]);
 
 /** In order of time. O(events + output × log output). */
 export function printedOutputOf(trace: Trace): readonly Output[] {

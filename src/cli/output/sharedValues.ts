@@ -33,9 +33,11 @@ export function exploredRunToShare(run: RecordedRun): RecordedRun {
 export function traceToShare(trace: Trace, { flags }: ParsedOptions, shown: readonly PrivateData[]): Trace {
   if (flags.has('variables')) return trace;
   const { values, ...others } = trace;
-  if (values === undefined && !trace.observations.some(isCallWithArguments)) return trace;
-  noteLeftOut(values === undefined ? 'arguments' : 'values', shown);
-  return { ...others, observations: trace.observations.map((each) => (isCallWithArguments(each) ? { ...each, words: '' } : each)) };
+  const observations = trace.observations.filter((each) => each.kind !== 'errorMessage' || !each.isValue);
+  const hasValues = values !== undefined || observations.length < trace.observations.length;
+  if (!hasValues && !observations.some(isCallWithArguments)) return trace;
+  noteLeftOut(hasValues ? 'values' : 'arguments', shown);
+  return { ...others, observations: observations.map((each) => (isCallWithArguments(each) ? { ...each, words: '' } : each)) };
 }
 
 function isCallWithArguments(observation: Observation): boolean {

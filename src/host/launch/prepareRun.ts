@@ -9,6 +9,7 @@ import {
   type LaunchContract,
   launchVariable,
   linkSecretVariable,
+  maskingEdition,
   type RecordingLimits,
   type RunManifest,
   type WriteMode,
@@ -162,7 +163,7 @@ function describeRun({ command, cwd, level, adopted, machine, kind, recordsArgum
     cwd,
     level,
     machine: machine ?? describeMachine(),
-    isMasked: true,
+    masking: maskingEdition,
     ...(adopted === undefined ? {} : { adopted }),
   };
 }

@@ -3,15 +3,17 @@
 
 import { lstatSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { parseSegmentFileName, type RunManifest } from '../../model/contract/launch.ts';
+import { maskingEdition, parseSegmentFileName, type RunManifest } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { codeIn, type StoredValue } from '../../model/facts/fields.ts';
 import { valueShapes } from '../../model/facts/spots.ts';
 import type { RecordedRun, RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
+import { maskDescribedError } from '../../model/texts/errorMessages.ts';
 import { fingerprintFileName, lateMark } from '../../model/texts/fingerprints.ts';
 import { maskCommand, maskSecrets, type TextKind } from '../../model/texts/secrets.ts';
 import { openSource } from '../files/fileBytes.ts';
+import { createErrorRewriter, maskFailure } from './olderMessages.ts';
 import { rewriteTexts, type TextRewriter } from './rewriteTexts.ts';
 import { RunSecrets } from './runSecrets.ts';
 
@@ -50,12 +52,19 @@ export function maskRun(run: RunInFolder): RunInFolder {
   return { ...run, manifest: { ...run.manifest, command }, threads, isRewritten: true, maskReported };
 }
 
-/** Applies today's rules to a run of a release that did not mask while it recorded. The environment of that run is unknown. */
+/** Applies today's rules to a run of a release that lacked some of them. The environment of that run is unknown. */
 export function maskOlderRun<Run extends RecordedRun>(run: Run): Run {
-  if (run.manifest.isMasked) return run;
+  if ((run.manifest.masking ?? 0) >= maskingEdition) return run;
   const maskValue = (fields: readonly StoredValue[]): readonly StoredValue[] =>
     fields.map((field) => (typeof field === 'string' ? maskSecrets(field) : field));
-  const threads = run.threads.map((thread) => ({ ...thread, frames: rewriteFrames(thread.frames, { mask: maskSecrets, maskValue }) }));
+  const maskFrame = (frame: Frame, at: number, frames: readonly Frame[]): Frame =>
+    rewriteFrame(frame, {
+      mask: maskSecrets,
+      maskValue,
+      maskRecord: maskFailure,
+      maskError: createErrorRewriter(frames.slice(at, at + 2)),
+    });
+  const threads = run.threads.map((thread) => ({ ...thread, frames: thread.frames.map(maskFrame) }));
   return {
     ...run,
     manifest: maskManifest(run.manifest),
@@ -68,7 +77,11 @@ export function maskOlderRun<Run extends RecordedRun>(run: Run): Run {
 
 function maskManifest(manifest: RunManifest): RunManifest {
   const { command, trigger } = manifest;
-  return { ...manifest, command: maskCommand(command), ...(trigger && { trigger: { ...trigger, detail: maskSecrets(trigger.detail) } }) };
+  return {
+    ...manifest,
+    command: maskCommand(command),
+    ...(trigger && { trigger: { ...trigger, detail: maskDescribedError(trigger.detail) } }),
+  };
 }
 
 /** How many records a thread wrote before it knew all its secrets. Valid only if no other thread reported any. */

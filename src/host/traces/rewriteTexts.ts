@@ -14,6 +14,10 @@ export interface TextRewriter {
   readonly mask: Mask;
   /** For the fields of the observation `value`, which `mask` does not get. */
   readonly maskValue: (fields: readonly StoredValue[]) => readonly StoredValue[];
+  /** For the fields of the observation `error`, before `mask` gets them. */
+  readonly maskError?: (fields: readonly StoredValue[]) => readonly StoredValue[];
+  /** For a text of any other record, before `mask` gets it. `markKind`: only for a mark. */
+  readonly maskRecord?: (text: string, opcode: number, markKind: number) => string;
 }
 
 /** Replaces the bytes from `start` up to the position of the reader. */
@@ -55,7 +59,8 @@ function rewriteRecord(input: ByteReader, rewriter: TextRewriter, replace: Repla
   const rewriteText = (): void => {
     const start = input.at;
     const text = input.text();
-    const masked = maskRecordText(rewriter.mask, layout.opcode, text, lastByte);
+    const shown = rewriter.maskRecord?.(text, layout.opcode, lastByte ?? -1) ?? text;
+    const masked = maskRecordText(rewriter.mask, layout.opcode, shown, lastByte);
     if (masked !== text) replace(start, encodeText(masked));
   };
   for (const type of layout.fields) {
@@ -77,16 +82,17 @@ function rewriteSites(input: ByteReader, rewriteName: () => void, hasFacts: bool
   }
 }
 
-function rewriteObservation(input: ByteReader, { mask, maskValue }: TextRewriter, replace: Replace): void {
+function rewriteObservation(input: ByteReader, { mask, maskValue, maskError }: TextRewriter, replace: Replace): void {
   skip(input, 'time');
   const code = input.unsigned();
   skip(input, 'unsigned');
   const start = input.at;
   const fields = readValues(input);
+  const shown = code === observationTypes.error.code ? (maskError?.(fields) ?? fields) : fields;
   const rewritten =
     code === observationTypes.value.code
       ? maskValue(fields)
-      : fields.map((field, at) => (typeof field === 'string' ? maskField(mask, code, at, field) : field));
+      : shown.map((field, at) => (typeof field === 'string' ? maskField(mask, code, at, field) : field));
   if (rewritten === fields || rewritten.every((field, at) => field === fields[at])) return;
   replace(start, [encodeUnsigned(rewritten.length), ...rewritten.flatMap(encodeValue)]);
 }

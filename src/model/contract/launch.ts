@@ -101,6 +101,8 @@ export interface LaunchContract extends ChosenFields {
    * run.
    */
   readonly externalPipes?: readonly string[];
+  /** The descriptors of stdout and stderr that a traced parent has connected to pipes, from which it reads data. */
+  readonly dataDescriptors?: readonly number[];
   /** Set if the launcher has loaded the tracer into a running program. `launcher` and `program` are pids. */
   readonly attached?: { readonly launcher: number; readonly program: number; readonly usesLiveEdit: boolean };
 }
@@ -239,11 +241,14 @@ interface SingleManifest {
   readonly imported?: ImportOrigin;
   /** Set if the run was fetched from a store: one line for each part that the store could not give. */
   readonly pullProblems?: readonly string[];
-  /** Set if the records were masked while they were written. Otherwise a reader masks them. */
-  readonly isMasked?: true;
+  /** The {@link maskingEdition} with which the records were written. A reader masks those of an earlier edition, or of none. */
+  readonly masking?: number;
   /** Set by a reader if the run is stored in an older layout. It is stored only for the runs of a merged trace. */
   readonly convertedFrom?: OlderLayout;
 }
+
+/** Raise it when a rule is added that a reader can apply to stored records. */
+export const maskingEdition = 2;
 
 /** What a reader knows about a running program beyond its records. */
 export type Present = Required<Pick<RunManifest, 'savedNs' | 'endlessStalls'>>;

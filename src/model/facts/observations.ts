@@ -574,6 +574,7 @@ const rows = {
   /**
    * Describes an error before its first step, and again if its message has changed. The site is where it was created. `error` counts the
    * errors of the thread. With a `depth`, the row describes a cause of that error. `table` and `constraint`: of a database's error.
+   * `text` is empty, except in traces that have no `errorMessage`.
    */
   error: { error: 'number', depth: 'number', className: 'text', errorCode: 'text', text: 'text', table: 'text', constraint: 'text' },
   /**
@@ -673,6 +674,14 @@ const rows = {
   streamPiped: { thing: 'number', target: 'number' },
   /** The state of a piped stream has changed, as read between callbacks. It starts as `idle`. */
   stageState: { thing: 'number', state: stageStates as typeof stageStates },
+  /** The message of an `error`, once its activity or thread has failed. `isValue`: only `--variables` has recorded it. */
+  errorMessage: { error: 'number', depth: 'number', text: 'text', isValue: 'flag' },
+  /** The site has written a line to a pipe that the parent reads as data. `mark`: its kind as output. Replay turns it into a mark. */
+  linePiped: { mark: 'number', tag: 'text' },
+  /** The tags of the last mark of output, in a thread that can pass on the lines of its children. Replay compares them with `linePiped`. */
+  outputTags: { tags: 'text' },
+  /** The uncaught error before it is a `SuppressedError`, because a disposer has then thrown this error at the site. */
+  disposalFailed: { text: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -38,6 +38,8 @@ const rows = {
   nodeStep: { label: 'step of a node', isAlarm: false, isDerived: true },
   /** An access of shared memory, under `--variables`. Only those of a data race are drawn, as the flags of its finding. */
   memoryStep: { label: 'shared memory', isAlarm: false, isDerived: true },
+  /** A line that the parent process reads as data. It has no text. If the parent prints the line, the mark becomes one of output. */
+  pipedLine: { label: 'line to the parent process', isAlarm: false, isDerived: true },
 } as const;
 
 export const markTraits: Readonly<Record<keyof typeof rows, MarkKindTraits>> = rows;

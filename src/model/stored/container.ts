@@ -12,7 +12,7 @@ import type { Frame } from './segment.ts';
 export const containerMagic = 'CTRACE\r\n';
 
 /** The version that this build writes, and the newest that it reads. Every change of the layout raises it: see docs/reference/compatibility.md. */
-export const formatVersion = 7;
+export const formatVersion = 8;
 
 export const chunkKinds = { manifest: 1, frame: 2, end: 3 } as const;
 

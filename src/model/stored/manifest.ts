@@ -53,7 +53,7 @@ function asManifest(stored: Fields): RunManifest {
     ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
     ...(fields.imported === undefined ? {} : { imported: parseOrigin(asFields(fields.imported, 'imported')) }),
     ...(fields.pullProblems === undefined ? {} : { pullProblems: asTexts(fields, 'pullProblems') }),
-    ...(fields.isMasked === true ? { isMasked: true } : {}),
+    ...(fields.masking === undefined ? {} : { masking: asNumber(fields, 'masking') }),
     ...age,
   };
 }

@@ -3,6 +3,7 @@
 // No list of names can tell which literal is a secret, as in `unlock('visa', 7391)`. So none of them is shared.
 
 import { TraceFormatError } from '../errors.ts';
+import type { StoredValue } from '../facts/fields.ts';
 import { observationTypes } from '../facts/observations.ts';
 import { ByteReader } from '../wire/byteReader.ts';
 import { putUnsigned } from '../wire/byteWriter.ts';
@@ -23,13 +24,19 @@ export function hasArguments(words: unknown): boolean {
   return typeof words === 'string' && words.includes('(');
 }
 
+/** The message of an error that the program has handled. */
+function isMessageAsValue(kind: number, fields: readonly StoredValue[]): boolean {
+  const { code, fields: layout } = observationTypes.errorMessage;
+  return kind === code && Boolean(fields[layout.names.indexOf('isValue')]);
+}
+
 /** Notes what it has seen. */
 function createFinder(): Records & { found: PrivateData | null } {
   return {
     ...ignoredRecords,
     found: null,
     observation(_time, kind, _site, fields) {
-      if (valueCodes.has(kind)) this.found = 'values';
+      if (valueCodes.has(kind) || isMessageAsValue(kind, fields)) this.found = 'values';
       else if (kind === observationTypes.called.code && hasArguments(fields[0])) this.found ??= 'arguments';
     },
   };

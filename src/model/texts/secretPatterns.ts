@@ -26,6 +26,8 @@ type PatternName =
   | 'query'
   | 'queryValue'
   | 'labeledValue'
+  | 'cookies'
+  | 'basicCredentials'
   | 'wordOrNumber'
   | 'partOfPath'
   | 'path'
@@ -35,7 +37,19 @@ type PatternName =
   | 'mailAddresses'
   | 'quotedName'
   | 'quote'
-  | 'unknownColumn'
+  | 'wordOfStatement'
+  | 'rowValues'
+  | 'quotedWord'
+  | 'parameterName'
+  | 'plainName'
+  | 'filePath'
+  | 'bareInput'
+  | 'receivedArgument'
+  | 'jsonText'
+  | 'jsonLetter'
+  | 'itemSeparator'
+  | 'wordCharacter'
+  | 'cardNumber'
   | 'listedValues'
   | 'leadingStatement'
   | 'randomText'
@@ -45,7 +59,7 @@ type PatternName =
 const written: Record<PatternName, RegExp> = {
   /** The names of options, variables and parameters that contain secrets: `--db-password`, `API_KEYS`, `accessToken`, `TOKEN_1`. */
   secretName:
-    /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|(?<!by|com)pass|authorization|cookie|jsessionid|secret[-_]key[-_]base|(?:^|[-_.])(?:key|sig|signature|auth|jwt|bearer|pat|otp|sid))(?:[-_]?\d+)?$/i,
+    /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|(?<!by|com)pass|authorization|cookie|jsessionid|secret[-_]key[-_]base|(?:^|[-_.])(?:key|sig|signature|auth|jwt|bearer|pat|otp|sid|salt|pepper|iv))(?:[-_]?\d+)?$/i,
   /** Options of language models, such as `--max-tokens`. */
   tokenCount: /^(?:max|min|num)[-_].*tokens$/i,
   wordStart: /([a-z\d])([A-Z])/g,
@@ -55,7 +69,7 @@ const written: Record<PatternName, RegExp> = {
   secretWord:
     /(?:^|[-_.#])(?:password|passwd|passphrase|secret|token(?![-_.](?:type|kind))|jwt|cookie|credential|api[-_]?key)s?(?:[-_.]|$)/i,
   /** Every name of a secret matches. Most variables of an environment need no other pattern. */
-  partOfName: /pass|token|secret|key|cred|pwd|auth|cookie|sig|jwt|bearer|pat(?!h)|otp|sid|jsession/i,
+  partOfName: /pass|token|secret|key|cred|pwd|auth|cookie|sig|jwt|bearer|pat(?!h)|otp|sid|jsession|salt|pepper|(?<![a-z])iv\b/i,
   /** What a variable such as `TOKEN_FILE`, `TOKEN_URL`, `COOKIE_DOMAIN` or `JWT_LIFETIME` holds. */
   setting: /^(?:[/.~]|[A-Z]:\\|https?:|[a-z.-]+$|\d+[a-z]*$)/,
   tokenInHostName: /^(?=\D*\d)[\w-]{1,63}$/,
@@ -63,7 +77,7 @@ const written: Record<PatternName, RegExp> = {
 
   /** Every text with a secret of a known shape matches. Most texts need no other pattern. */
   partOfShape: new RegExp(
-    String.raw`@|%40|[?#;&][^\s?#;&=]{0,130}=|/[\w.~:%+=-]{12}|${secretLabel}[\\"']{0,2}[ :=]|bearer |eyJ|PRIVATE KEY|\b(?:${tokenStart})`,
+    String.raw`@|%40|[?#;&][^\s?#;&=]{0,130}=|/[\w.~:%+=-]{10}|${secretLabel}s?[\\"']{0,2}[ :=]|bearer |basic |eyJ|PRIVATE KEY|\b(?:${tokenStart})`,
     'i',
   ),
   /** Tokens of well-known services, JSON Web Tokens, and a long word after `Bearer`. */
@@ -85,11 +99,16 @@ const written: Record<PatternName, RegExp> = {
     String.raw`((${secretLabel})(?:\\?["']? ?[:=] ?|(?<=--[\w-]{1,60}) (?!-))(?:\\?["'])?(?:(?:Basic|Bearer|Token) )?)((?<=")[^"\\\n]+|(?<=')[^'\\\n]+|[^\s"'\\&]*[^\s"'\\&,;)}\]])`,
     'gi',
   ),
+  /** All values after the name of a header with cookies: in a line, in an array of such lines, or in an object. The group is the name. */
+  cookies:
+    /(cookies?\\?["']?(?: ?[:=]| =>) ?(?:\[\s{0,40})?\\?["']?)(?:(?<=\[\s{0,40}\\?["'])[^\]]{1,8000}(?=\\?["']\s{0,40}\])|(?<=["'])[^\s=;"']{1,200}=(?:="[^"\s]{0,4000}"|[^"'\\\n])+|[^\s=;"'{]{1,200}=[^\s;]*(?:; ?[^\s=;]{1,200}(?:=[^\s;]*)?)+|(?:\[Object: null prototype\] )?\{[^{}]{2,8000}\})/gi,
+  /** It may be Base64, or a word. */
+  basicCredentials: /(?<=\b[Bb]asic )[A-Za-z\d+/]{4,4000}={0,2}/g,
   /** A count, a kind or a state, as in `token: expired`. */
   wordOrNumber: /^(?:[A-Za-z_-]{1,15}|[\d.]+)$/,
 
   /** Every path with a secret matches. */
-  partOfPath: /\/[^\s/?#]{12}|@|%40/,
+  partOfPath: /\/[^\s/?#]{10}|@|%40/,
   /** The path of a request, or of a URL of the web. The groups: the method or the origin, and the path. */
   path: /(\b[A-Z]{3,7} [^\s/"']{0,200}|\b(?:http|ws)s?:\/\/[^\s/"']{1,300}|(?<![^\s"'`(=[]))(\/[^\s"'`?#)\]]+)/g,
   /** The path of a stack frame. Editors and terminals open it. */
@@ -98,20 +117,46 @@ const written: Record<PatternName, RegExp> = {
   mailAddress: new RegExp(mailAddress),
   /** Without a quote before it. */
   mailAddresses: new RegExp(`(?!')${mailAddress}`, 'g'),
-  /** In the message of a database: a quoted name, after the word for what it names. The group makes `split` keep it. */
+  /** Of 13 to 19 digits, perhaps in groups. Times in milliseconds start with 1, which no card does. */
+  cardNumber: /(?<![\w.-])[2-6](?:[ -]?\d){12,18}(?![\w-]|\.\d)/g,
+
+  /** In the message of a database: a quoted name with the word for what it names, or a word that `wordOfStatement` has checked. */
   quotedName:
-    /(\b(?:relation|table|column|constraint|for key|index|schema|database|function|sequence|field|fields:|path|model) \(?["'`][\w.$]{1,130}["'`](?:, ?`\w{1,64}`){0,16}\)?)/i,
-  /** A database takes a value without quotes for the name of a column. */
-  unknownColumn: /(?<=\bno such column: )[\s\S]+|(?<=\bUnknown column ')[^']+|(?<=\bcolumn ")[^"]{1,200}(?=" does not exist)/,
+    /\b(?:relation|table|column|constraint|for key|index|schema|database|function|sequence|field|fields:|path|model) \(?["'`][\w.$]{1,130}["'`](?:, ?`\w{1,64}`){0,16}\)?|\bnear "[^"\s]{1,64}"(?=$|:)/gi,
+  /** A word that a database has not understood. It can be a name, or a value that lacks its quotes. */
+  wordOfStatement:
+    /(?<=\bno such column: "?)[^"]+|(?<=\bUnknown column ')[^']+|(?<=\bcolumn ")[^"]{1,200}(?=" does not exist)|(?<=\bnear ")[^"\s]{2,64}(?="(?:$|:))/,
+  /** The values of a key or a row in the details of Postgres. Without a closing parenthesis, the message was cut. */
+  rowValues: /(?<=\bKey \([^\n]{1,200}\)=\(|\bFailing row contains \()(?:[\s\S]*(?=\))|[\s\S]*)/,
   /** Not the apostrophe of `doesn't`. */
   quote: /["`]|(?<![a-z])'|'(?![a-z])/gi,
-  /** Values without quotes: a document, the row of a key, and the parameters of a statement. The group is what precedes them. */
-  listedValues: /(\{|\)=\(|\bcontains \(|\bparams: )[\s\S]*/,
+  /** Values without quotes: a document, and the parameters of a statement. The group is what precedes them. */
+  listedValues: /(\{|\bparams: )[\s\S]*/,
   /** Query builders put the statement, with its values, before the message of the server. */
   leadingStatement: /^(?:select|insert|update|delete|with|replace|call)\b[\s\S]* - |(?<=^Failed query: )[\s\S]*/i,
+  /** The groups: the quote, and what it encloses. */
+  quotedWord: /(?<![\w"'`])(["'`])([^"'`\n]{0,300})\1(?![\w"'`])/g,
+  /** How Node.js names a parameter of its own functions. */
+  parameterName: /\bThe (?:"[\w.[\]]{1,60}"(?= argument| property)|(?:argument|property|value of) ["'][\w.[\]]{1,60}["'](?= is | must ))/g,
+  plainName: /^[A-Za-z_$#.-]{1,40}$/,
+  filePath: /^(?:\.{0,2}\/|file:|node:|[A-Za-z]:\\)[^+=]*$/,
+  /** Input that V8 or Node.js puts into a message without quotes. */
+  bareInput:
+    /(?<=^Cannot convert )[\s\S]+(?= to a BigInt)|(?<=^Invalid regular expression: \/)[\s\S]+(?=\/[a-z]{0,8}: )|(?<=^Iterator value )[\s\S]+(?= is not an entry)|(?<=^Cannot use 'in' operator to search for '[^']{0,200}' in )(?!undefined$|null$)[\s\S]+|(?<=^Failed to parse URL from |^Invalid URL: )(?!undefined)[\s\S]+|(?<=^(?:Invalid|Unknown) [\w -]{1,40}: )(?!undefined|["'`])\S+$/,
+  /** The argument that a function of Node.js has refused, unless the message names only its type. */
+  receivedArgument:
+    /(?<=\bReceived type \w{1,10} \()(?:[\s\S]*(?=\))|[\s\S]*)|(?<=(?:\bmust be [^\n]{0,300}|\bis invalid|\bis out of range)\. Received )(?!type |undefined|null|NaN|an instance of|function |-?\d{1,3}\b(?!_))[\s\S]+/,
+  /** The text that `JSON.parse` has refused, and the letter or digit at which it has stopped. */
+  jsonText:
+    /(?<=^[^"]{0,300}"|token '"', (?:\.\.\.)?")(?<!token '")(?!(?:undefined|\[object Object\])" is not)[\s\S]+(?="(?:\.\.\.)? is not valid JSON)/,
+  jsonLetter: /(?<=Unexpected token ')[\p{L}\d](?=')/u,
+  /** Between the values of a row, the words of a command, or the parts of a login. */
+  itemSeparator: /[\s,:="']+/,
+  wordCharacter: /\w/,
+
   /** Hexadecimal digits, a UUID, letters mixed with digits, letters of mixed case that form no words, or too many letters for a word. */
   randomText:
-    /(?=\d{0,11}[a-f])[\da-f]{12}|\d{16}|[\dA-F]{16}|[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}|^(?=[^.]{12})(?:.{0,40}?\d[A-Za-z]){2}|\b(?=[A-Za-z\d]{16})[A-Za-z\d]{0,40}\d[A-Za-z]|^(?=.{16})(?:.{0,40}?[a-z](?=[A-Z][a-z]?(?![a-z]))){3}|[a-z]{24}|[A-Z]{24}/,
+    /(?=\d{0,11}[a-f])[\da-f]{12}|\d{16}|[\dA-F]{16}|[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}|^(?=[^.]{12})(?:.{0,40}?\d[A-Za-z]){2}|^(?=[\w-]{10,40}$)(?=\D*\d)(?=[^a-z]*[a-z])(?=[^A-Z]*[A-Z])(?:.{0,40}?(?:[a-z\d](?=[A-Z](?![a-z]{2}))|[A-Z]{2}(?=[a-z](?![a-z]))|\d(?=[a-z]))){2}|\b(?=[A-Za-z\d]{16})[A-Za-z\d]{0,40}\d[A-Za-z]|^(?=.{16})(?:.{0,40}?[a-z](?=[A-Z][a-z]?(?![a-z]))){3}|[a-z]{24}|[A-Z]{24}/,
   /** As in ISO 8601, also encoded for a URL or written for the name of a file. */
   dateWithTime:
     /(?<![a-z\d])\d{4}-?[01]\d-?[0-3]\d(?:[T_+]|%20)[0-2]\d(?:(?:[:.-]|%3A)?[0-6]\d){0,2}(?:[.,-]\d{1,9})?(?:Z|(?:[+-]|%2B)\d\d(?::|%3A)?\d\d)?(?![a-z\d])/gi,

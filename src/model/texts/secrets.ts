@@ -8,7 +8,7 @@ import { minSecretLength } from './fingerprints.ts';
 import { KnownSecrets } from './knownSecrets.ts';
 import { isSecret, secretsOfVariable } from './secretNames.ts';
 import { patterns } from './secretPatterns.ts';
-import { spellingsOf } from './spellings.ts';
+import { decodeBase64, spellingsOf } from './spellings.ts';
 
 /** Replaces each secret. */
 export const mask = '***';
@@ -43,8 +43,8 @@ export function beforeMasking(listener: () => void): void {
   refresh = listener;
 }
 
-/** Threads with the same secret give a mail address in the path of a file the same tag. Without the secret, a tag can't be guessed. */
-export function tagFilesWith(secret: string): void {
+/** Sets the secret of {@link tagOf}. */
+export function tagTextsWith(secret: string): void {
   tagKey = contentKey(secret);
 }
 
@@ -106,9 +106,9 @@ export function maskStart(text: string, length: number, kind: TextKind = 'text')
   return maskSecrets(text.slice(0, length + maxReadLength), kind).slice(0, length);
 }
 
-/** For the message of an error, which may have been cut within a secret. Mail addresses are masked too. */
+/** For the message of an error, which may have been cut within a secret. Mail addresses and card numbers are masked too. */
 export function maskMessage(message: string): string {
-  const masked = maskMailAddresses(maskSecrets(message));
+  const masked = maskMailAddresses(maskSecrets(message)).replaceAll(patterns.cardNumber, maskCardNumber);
   return message.length < minCutLength ? masked : withoutOpenSecret(masked);
 }
 
@@ -116,9 +116,25 @@ export function maskMailAddresses(text: string, maskOf: (address: string) => str
   return text.includes('@') || text.includes('%40') ? text.replaceAll(patterns.mailAddresses, maskOf) : text;
 }
 
+/** Checks the last digit with the Luhn algorithm of ISO/IEC 7812. */
+function maskCardNumber(text: string): string {
+  const digits = text.replaceAll(' ', '').replaceAll('-', '');
+  let sum = 0;
+  for (let fromEnd = 0; fromEnd < digits.length; fromEnd++) {
+    const weighted = Number(digits[digits.length - 1 - fromEnd]) * (fromEnd % 2 === 0 ? 1 : 2);
+    sum += weighted > 9 ? weighted - 9 : weighted;
+  }
+  return sum % 10 === 0 ? mask : text;
+}
+
 function taggedMask(address: string): string {
+  return mask + tagOf(address);
+}
+
+/** Eight letters and digits that stand for a text. They are equal in all threads of a run, and can't be guessed without its secret. */
+export function tagOf(text: string): string {
   tagKey ??= String(Math.random());
-  return mask + contentKey(tagKey + address + tagKey).slice(1, 1 + tagLength);
+  return contentKey(tagKey + text + tagKey).slice(1, 1 + tagLength);
 }
 
 /** For a line that is written in parts: the masked text without an end that the next part could make a secret. */
@@ -139,10 +155,19 @@ function maskKnown(text: string, kind: TextKind): string {
 function maskShapes(text: string, kind: TextKind): string {
   let masked = text.replaceAll(patterns.token, mask);
   if (masked.includes('PRIVATE KEY')) masked = masked.replaceAll(patterns.privateKey, mask);
+  if (masked.includes('asic ')) masked = masked.replaceAll(patterns.basicCredentials, maskIfLogin);
+  if (masked.includes('ookie') || masked.includes('OOKIE')) masked = masked.replaceAll(patterns.cookies, `$1${mask}`);
   if (masked.includes('@')) masked = maskLogins(masked);
   if (masked.includes('=')) masked = maskParameters(masked);
   if (patterns.partOfPath.test(masked)) masked = maskPaths(masked, kind);
   return kind === 'text' ? masked.replaceAll(patterns.labeledValue, maskLabeledValue) : masked;
+}
+
+/** The credentials of RFC 7617 are `user:password` in Base64. An ordinary word, as in "Basic Operations", decodes to no such text. */
+function maskIfLogin(word: string): string {
+  const login = decodeBase64(word);
+  const hasControlCharacter = [...login].some((character) => character < ' ');
+  return login.includes(':') && !hasControlCharacter ? mask : word;
 }
 
 function maskLogins(text: string): string {

@@ -1,13 +1,14 @@
 // The forms in which a secret appears within other texts: as it is, in JSON, in a preview, in a URL or a form, and in Base64.
 // Base64 is computed here, because the program can replace the methods of `Buffer`.
 
+import { attempt } from '../attempt.ts';
 import { unitAt } from '../wire/utf8.ts';
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 /** A preview shows less of a secret than this. */
 const maxLength = 150;
 // Captured at startup, because the traced program may replace them.
-const { encodeURIComponent: encodeForUrl, escape: encodeSign, unescape: decodeToBytes } = globalThis;
+const { encodeURIComponent: encodeForUrl, decodeURIComponent: decodeFromUrl, escape: encodeSign, unescape: decodeToBytes } = globalThis;
 
 /** The first one is the secret itself. */
 export function spellingsOf(secret: string): readonly string[] {
@@ -44,4 +45,18 @@ function inBase64(bytes: string, firstBit: number, digits: string): string {
     text += digits[(pair >> (10 - (bit & 7))) & 63];
   }
   return text;
+}
+
+/** Empty unless the digits stand for a text in UTF-8. */
+export function decodeBase64(digits: string): string {
+  const valueAt = (at: number): number => Math.max(0, `${letters}+/`.indexOf(digits[at] ?? 'A'));
+  const length = digits.replaceAll('=', '').length;
+  let inUrl = '';
+  for (let bit = 0; bit + 8 <= length * 6; bit += 8) {
+    const first = Math.floor(bit / 6);
+    const pair = (valueAt(first) << 6) | valueAt(first + 1);
+    const byte = (pair >> (4 - (bit % 6))) & 255;
+    inUrl += `%${byte.toString(16).padStart(2, '0')}`;
+  }
+  return attempt(() => decodeFromUrl(inUrl)) ?? '';
 }

@@ -11,7 +11,15 @@ export type Mask = (text: string, kind: TextKind) => string;
 /** The tracer makes these texts, and readers parse them. */
 const structuralRecords: ReadonlySet<number> = new Set([op.sampler, op.samplerEnd, op.shared, op.traceId, op.processExited]);
 /** The same for observations. A value is masked before its preview is cut, and a spot has only names from the source. */
-const structuralObservations: readonly ObservationKind[] = ['value', 'spot', 'valueFile', 'cpuSamples', 'tracerVersion'];
+const structuralObservations: readonly ObservationKind[] = [
+  'value',
+  'spot',
+  'valueFile',
+  'cpuSamples',
+  'tracerVersion',
+  'linePiped',
+  'outputTags',
+];
 const fileMarks: ReadonlySet<number> = new Set((['fs.watch', 'fs.write', 'fs.read'] as const).map((kind) => codeOf(markKinds, kind)));
 const freeRecords: ReadonlySet<number> = new Set([op.mark, op.span, op.http, op.activityStart, op.lateActivityStart, op.activityEnd]);
 /** The key of a Unix socket has its path. */

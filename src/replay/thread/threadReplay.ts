@@ -1,11 +1,11 @@
 // Replays the records of one thread. Has one method per record, hence its length.
 
-import { eventCode, markCode, outcomeCode, ownerCodes, spanCode, taskCode, transportCode } from '../../model/codes.ts';
+import { eventCode, markCode, outcomeCode, outputCodes, ownerCodes, spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import { interruptedExitCode, type RunManifest, unsettledExitCode } from '../../model/contract/launch.ts';
 import { sampledName, throttledName } from '../../model/contract/levels.ts';
 import type { ThreadHeader } from '../../model/contract/threadHeader.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
-import { type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
+import { type Observation, type ObservationKind, observationTypes, obstacleKinds } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { recordedOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
@@ -20,6 +20,7 @@ import { encodePeerThread } from '../../model/wire/nodePorts.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, unknownAwaited } from '../../model/wire/records.ts';
 import { sequels } from '../../model/wire/responses.ts';
+import { PipedLines } from '../assemble/passedOnLines.ts';
 import { SegmentCounters } from '../counters/sampledSeries.ts';
 import { mapRecords } from '../machines/mappedRecords.ts';
 import type { PlacedRun } from '../machines/placedRuns.ts';
@@ -115,6 +116,8 @@ export class ThreadReplay implements Records {
   reportsWaits = false;
   /** Set if the thread closed its segment properly. */
   ended: { readonly exitCode: number; readonly lost: number } | null = null;
+  readonly pipedLines: PipedLines = new PipedLines();
+  #lastMark = -1;
   #calledExit = false;
   #ranOutOfWork = false;
   /** Number of its errors that may have ended it. */
@@ -664,7 +667,7 @@ export class ThreadReplay implements Records {
   }
 
   mark(time: number, kind: number, text: string): void {
-    this.#event(time, eventCode.mark, text, kind, this.#takeSite());
+    this.#lastMark = this.#event(time, eventCode.mark, text, kind, this.#takeSite());
     if (kind === markCode.note) this.notes.add(text);
     if (kind === markCode['process.exit']) this.#calledExit = true;
     if (isAlarm(kind)) this.#alarms++;
@@ -777,6 +780,7 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);
     if (observation !== null && this.node.inner.take(observation, this.#recordedText)) return;
     if (observation === null || this.values.take(observation) || this.node.take(observation) || this.#observations === undefined) return;
+    if (observation.kind === 'linePiped' || observation.kind === 'outputTags') return this.#takePipedLine(observation);
     if (observation.kind === 'command') return this.commands.take(observation, this.#recordedText);
     if (observation.kind === 'commandContent') return this.commands.takeContent(observation, this.#recordedText);
     if (observation.kind === 'thenableReturned' && this.commands.returns.take(observation)) return;
@@ -787,6 +791,14 @@ export class ThreadReplay implements Records {
     if (observation.kind !== 'ignoredPromise') return;
     const { source, task: caller, newer, alternatives } = observation;
     this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
+  }
+
+  #takePipedLine(fact: Observation<'linePiped' | 'outputTags'>): void {
+    const { piped, printed } = this.pipedLines;
+    if (fact.kind === 'outputTags' && this.#lastMark >= 0) printed.push({ event: this.#lastMark, tags: fact.tags });
+    if (fact.kind !== 'linePiped' || !outputCodes.has(fact.mark)) return;
+    const event = this.#event(fact.timeNs, eventCode.mark, '', markCode.pipedLine, fact.source);
+    piped.push({ event, mark: fact.mark, tag: fact.tag });
   }
 
   get resultPromises(): Iterable<number> {

@@ -10,7 +10,7 @@ import { siteFields } from '../../model/facts/sites.ts';
 import type { PlannedSpot } from '../../model/facts/spots.ts';
 import { maskSecrets, maskStart } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
-import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
+import { type ActivityOutcome, activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import type { RecordWriter } from '../../model/wire/recordWriter.ts';
 import type { Clock } from '../base/clock.ts';
 import { requireStack } from '../base/stackOverflow.ts';
@@ -44,7 +44,9 @@ export class Recorder extends TaskRecorder {
   /** Whether the thread expects to be killed at any moment. {@link resumeBuffering} then does nothing. */
   expectsKill = false;
   /** Called before the last record. */
-  beforeEnd: () => void = () => {};
+  beforeEnd: (exitCode: number) => void = () => {};
+  /** Called before the record that ends an activity which has not succeeded. Set by errors/errorRecorder.ts. */
+  beforeFailure: (activity: Activity, outcome: ActivityOutcome) => void = () => {};
   /**
    * Called after the last record. A promise may still settle while Node.js cleans up the thread, for example that of the flush timer. If a
    * hook is called then, V8 throws, which aborts the process under `--abort-on-uncaught-exception`.
@@ -258,7 +260,9 @@ export class Recorder extends TaskRecorder {
   }
 
   /** To be called once for each activity. */
-  endActivity({ id, kind, name }: Activity, result: ActivityResult): void {
+  endActivity(activity: Activity, result: ActivityResult): void {
+    if (result.outcome !== 'succeeded') this.beforeFailure(activity, result.outcome);
+    const { id, kind, name } = activity;
     const finalName = truncate(result.name ?? name);
     const detail = truncate(result.detail ?? '');
     const outcome = codeOf(activityOutcomes, result.outcome);
@@ -319,7 +323,7 @@ export class Recorder extends TaskRecorder {
   end(exitCode: number): void {
     if (this.#hasEnded) return;
     this.clock.read();
-    this.beforeEnd();
+    this.beforeEnd(exitCode);
     this.begin();
     requireStack();
     this.#hasEnded = true;

@@ -16,8 +16,6 @@ type PendingKind = (typeof pendingKinds)[keyof typeof pendingKinds];
 /** The parts of watch/sampler.ts that other probes use. */
 interface SamplerOfRecorder {
   readonly activity: {
-    enter(id: number): void;
-    leave(outerId: number): void;
     markShared(): void;
     readonly contextId: number;
     readonly ownId: number;

@@ -15,6 +15,7 @@ import { intercept, observeInstance } from '../base/patch.ts';
 import { externalPipesOfChild } from '../base/pipeIds.ts';
 import { getSymbolProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import { dataPipesOf } from './dataPipes.ts';
 import type { Feature, Tracer } from './feature.ts';
 import { topicOf } from './topics.ts';
 
@@ -47,8 +48,9 @@ export const childSource: Feature = { name: 'child processes', level: 'watch', s
  * Adds the tracer to the environment at the last moment: in the native handle of a child process, and in the native binding of
  * the synchronous calls. In higher layers the program could see it, in options, `spawnargs` or diagnostics channels.
  */
-function installChildProcesses({ recorder, contract }: Tracer): void {
-  const addTracer: AddTracer = (options) => addTracerToPairs(options, contract);
+function installChildProcesses(tracer: Tracer): void {
+  const { recorder, contract } = tracer;
+  const addTracer: AddTracer = (options) => addTracerToPairs(options, tracer);
   const describe: Describe = (options) => describeCommand(options, contract.recordsArguments === true);
   const noteOtherRun: NoteOtherRun = (pid, envPairs) => {
     if (envPairs.some((pair) => isOfOtherRun(pair, contract))) recorder.observe('childOfOtherRun', 0, { pid });
@@ -167,7 +169,8 @@ function describeArgument(argument: unknown): string {
 }
 
 /** Adds the tracer to the environment of a child process. Without `envPairs`, the child inherits the environment of this process. */
-function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): string[] {
+function addTracerToPairs(spawned: SpawnOptions, tracer: Tracer): string[] {
+  const { contract } = tracer;
   const pairs = spawned.envPairs;
   const command = commandOf(spawned);
   const environment = Array.isArray(pairs) ? pairs.map(String) : Object.keys(process.env).map((name) => `${name}=${process.env[name]}`);
@@ -183,7 +186,8 @@ function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): stri
   // The tracer has removed its own variable, so the program has set this one: it starts a run of its own, as `record` does.
   if (environment.some((pair) => isOfOtherRun(pair, contract))) return environment;
   const others = environment.filter((pair) => !isOptions(pair) && !pair.startsWith(`${launchVariable}=`));
-  const inherited = { ...contract, externalPipes: externalPipesOfChild(contract.externalPipes ?? [], spawned.stdio) };
+  const externalPipes = externalPipesOfChild(contract.externalPipes ?? [], spawned.stdio);
+  const inherited = { ...contract, externalPipes, dataDescriptors: dataPipesOf(tracer).ofChild(spawned.stdio, environment) };
   return others.concat(prefix + withPreload(options, contract.preload), `${launchVariable}=${contractFor(options, inherited)}`);
 }
 

@@ -32,7 +32,8 @@ function observeConsole(): () => boolean {
   const method = symbolOf(console, 'kWriteToConsole');
   if (method !== undefined)
     intercept(console, method, (write, self, args) => {
-      guarded(name, () => topicOf('consoleWriting').publish(args[1]));
+      const stream = (args[0] as symbol).description === 'kUseStderr' ? 'stderr' : 'stdout';
+      guarded(name, () => topicOf('consoleWriting').publish(args[1], stream));
       depth++;
       try {
         return apply(write, self, args);

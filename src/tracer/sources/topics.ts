@@ -29,7 +29,7 @@ export interface Events {
   /** A reader may lack the earlier records, so facts of the whole run have to be repeated. */
   checkpoint: [];
   /** The last record of the thread follows. */
-  beforeEnd: [];
+  beforeEnd: [exitCode: number];
 
   /** `first` is the id of the file's first site. */
   sitesAdded: [first: number, sites: readonly Site[]];
@@ -144,7 +144,7 @@ export interface Events {
   /** The file is being closed, or the call has succeeded. */
   fileAccessed: [path: string, mode: FileMode];
 
-  consoleWriting: [text: unknown];
+  consoleWriting: [text: unknown, stream: 'stdout' | 'stderr'];
   /** Other code than the console has written a chunk, or is about to. */
   outputWritten: [stream: 'stdout' | 'stderr', chunk: unknown, encoding: unknown];
 

@@ -15,17 +15,42 @@ import { makeFolder } from '../support/runs.ts';
 
 const byEnvironment = ['variable', 'urlPassword', 'loaded', 'loadedInFlood', 'loadedByWorker', 'ofChild'] as const;
 const byShape = ['credentials', 'query', 'token', 'pathToken', 'mail', 'option'] as const;
-const places = [...byEnvironment, ...byShape, 'literal'] as const;
+const byQuote = ['argument', 'json', 'cookie', 'login', 'header', 'received', 'bigInt', 'asserted', 'row', 'salt', 'vector'] as const;
+const places = [...byEnvironment, ...byShape, ...byQuote, 'literal', 'handled', 'childResult', 'invitation'] as const;
 /** Twelve characters. The digits let each one look like a token in a path. */
 const values = await fc.sample(fc.noBias(fc.stringMatching(/^[g-z]{3}\d[G-Z]{3}\d[g-z]{4}$/)), { numRuns: places.length });
 const secrets = Object.fromEntries(places.map((place, at) => [place, values[at]!])) as Record<(typeof places)[number], string>;
 
+const card = '4111111111111111';
+const login = btoa(`ada:${secrets.login}`);
+/** The source must not have the secret as a word, or a quote of it would count as a name. */
+const computed = (place) => `[...'${[...secrets[place]].reverse().join('')}'].reverse().join('')`;
+const quoting = [
+  `execFileSync('false', ['-p' + ${computed('argument')}])`,
+  `JSON.parse(${computed('json')})`,
+  `raise('bad cookie: theme=dark; id=' + ${computed('cookie')})`,
+  `raise('unsupported scheme: Basic ${login}')`,
+  `new Headers().append('key', ${computed('header')} + '\\0')`,
+  `Buffer.alloc(${computed('received')})`,
+  `BigInt(${computed('bigInt')})`,
+  `assert.strictEqual(${computed('asserted')}, 'guess')`,
+  `raise('conflict: Key (name)=(' + ${computed('row')} + ') already exists.')`,
+  `raise(['cannot decrypt with', process.env.SESSION_SALT, process.env.ENCRYPTION_IV].join(' '))`,
+  `raise('declined ${card}')`,
+];
+
 const shapes = `http://ada:${secrets.credentials}@db.test/a?page=${secrets.query} ghp_${secrets.token} --password=${secrets.option}`;
-const paths = [`/reset/${secrets.pathToken}`, `/users/${secrets.mail}@example.test`, '/books/77'];
+const paths = [
+  `/reset/${secrets.pathToken}`,
+  `/users/${secrets.mail}@example.test`,
+  '/books/77',
+  `/invite/${secrets.invitation.slice(0, 11)}`,
+];
 const variables = `API_TOKEN=${secrets.variable} DATABASE_URL=postgres://app:${secrets.urlPassword}@127.0.0.1/shop`;
 
 const program = `
-  import { spawnSync } from 'node:child_process';
+  import assert from 'node:assert';
+  import { execFileSync, spawnSync } from 'node:child_process';
   import { once } from 'node:events';
   import { cpSync, writeFileSync } from 'node:fs';
   import http from 'node:http';
@@ -51,7 +76,14 @@ const program = `
   spawnSync(process.execPath, ['--version', known[1]]);
   const env = { CHILD_TOKEN: '${secrets.ofChild}' };
   console.log('child', String(spawnSync('/bin/sh', ['-c', 'echo $CHILD_TOKEN'], { env }).stdout));
-  const server = http.createServer((request, response) => response.writeHead(500).end()).listen(0, '127.0.0.1');
+  execFileSync(process.execPath, ['tool.mjs']);
+  function raise(text) { throw new Error(text); }
+  try { raise('Incorrect API key provided: ' + ${computed('handled')}); } catch {}
+  const quoting = [${quoting.map((code) => `() => ${code}`).join(', ')}];
+  const server = http.createServer((request, response) => {
+    while (quoting.length > 0) try { quoting.pop()(); } catch {}
+    response.writeHead(500).end();
+  }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   for (const path of [...${JSON.stringify(paths)}, '/' + known[0] + '?a=${secrets.query}'])
     await once((await once(http.get({ host: '127.0.0.1', port: server.address().port, path }), 'response'))[0].resume(), 'end');
@@ -70,7 +102,9 @@ const failing = `process.loadEnvFile();
 
 function makeProject(): string {
   const folder = makeFolder();
-  const files = { 'app.mjs': program, 'worker.mjs': worker, 'fails.mjs': failing, '.env': `LOADED_SECRET=${secrets.loaded}\n` };
+  const loaded = `LOADED_SECRET=${secrets.loaded}\nSESSION_SALT=${secrets.salt}\nENCRYPTION_IV=${secrets.vector}\n`;
+  const tool = `console.log('${secrets.childResult}');`;
+  const files = { 'app.mjs': program, 'worker.mjs': worker, 'tool.mjs': tool, 'fails.mjs': failing, '.env': loaded };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   return folder;
 }
@@ -93,8 +127,12 @@ function decompress(bytes: Buffer): Buffer {
 }
 
 /** A secret that was cut counts too. */
-const leaksIn = (text: string): readonly string[] => places.filter((place) => text.includes(secrets[place].slice(0, 8)));
+const leaksIn = (text: string): readonly string[] => [
+  ...places.filter((place) => text.includes(secrets[place].slice(0, 8))),
+  ...[card, login].filter((secret) => text.includes(secret)),
+];
 
+const maskedQuotes = ['Command failed: false -p***', 'Cannot convert *** to a BigInt', 'Key (name)=(***)', 'declined ***'];
 const exports = ['html', 'ndjson', 'chrome', 'otlp', 'shiviz', 'mermaid'].map((format) => ['export', '--format', format]);
 const reports = [['check'], ['check', '--json'], ['check', '--markdown'], ['check', '--sarif'], ['steps'], ['info', '--json']];
 
@@ -125,7 +163,7 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     for (const path of ['copy', 'traces/a.ctrace']) {
       const content = contentOf(join(folder, path));
       expect({ path, leaks: leaksIn(content) }).toEqual({ path, leaks: [] });
-      for (const readable of ['pass: 3', 'GET /books/77', 'GET /reset/***', "login('admin', ", '*** *** ***'])
+      for (const readable of ['pass: 3', 'GET /books/77', 'GET /reset/***', "login('admin', ", '*** *** ***', ...maskedQuotes])
         expect(content).toContain(readable);
     }
   });
@@ -141,14 +179,17 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     const { manifest, threads } = readRecordedRun(join(folder, 'traces/a.ctrace'));
     const unmask = (text: string): string =>
       text.replace('*** *** ***', shapes).replace('/reset/***', paths[0]!).replace('/users/***', paths[1]!);
-    const rewriter = { mask: unmask, maskValue: <Fields>(fields: Fields) => fields };
+    // An older tracer wrote the message into each description of an error, whether or not the program handled it.
+    const messageOf = (className) => (className === 'Error' ? `Incorrect API key provided: ${secrets.handled}` : secrets.json);
+    const maskError = ([id, depth, className, code = 0, _text, ...rest]) => [id, depth, className, code, messageOf(className), ...rest];
+    const rewriter = { mask: unmask, maskValue: <Fields>(fields: Fields) => fields, maskError };
     const older = threads.map((thread) => ({
       ...thread,
       frames: thread.frames.map(({ records, startNs, payload }) => ({ records, startNs, payload: rewriteTexts(payload, rewriter) })),
     }));
-    const { isMasked: _, ...olderManifest } = manifest;
+    const { masking: _, ...olderManifest } = manifest;
     writeFileSync(join(folder, 'older.ctrace'), Buffer.concat([...packRun({ manifest: olderManifest, threads: older, damage: null })]));
-    expect(leaksIn(contentOf(join(folder, 'older.ctrace')))).toEqual(byShape);
+    expect(leaksIn(contentOf(join(folder, 'older.ctrace')))).toEqual([...byShape, 'json', 'handled']);
     expect((await findLeaks(folder, 'older.ctrace')).leaks).toEqual([]);
   });
 

@@ -15,7 +15,7 @@ const node = process.execPath;
 const textsIn = (path: string): string[] => recordedErrorsOf(loadTrace(path).trace).map(({ facts }) => errorText(facts));
 
 it('records any thrown value without running its code, and masks its message', async () => {
-  const [traced, plain] = await Promise.all([record(['hostileErrors.mjs'], { node }), run(node, ['hostileErrors.mjs'])]);
+  const [traced, plain] = await Promise.all([record(['--variables', 'hostileErrors.mjs'], { node }), run(node, ['hostileErrors.mjs'])]);
   expect(traced.stdout).toBe(plain.stdout);
   expect(plain.stdout).toContain('Error: changed');
   expect(textsIn(traced.trace)).toEqual([

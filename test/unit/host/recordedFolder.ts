@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
-import { type RunManifest, segmentFileName } from '../../../src/model/contract/launch.ts';
+import { maskingEdition, type RunManifest, segmentFileName } from '../../../src/model/contract/launch.ts';
 import { frameHeaderBytes, segmentHeader, writeFrameHeader } from '../../../src/model/stored/segment.ts';
 
 export const manifest: RunManifest = {
@@ -16,7 +16,7 @@ export const manifest: RunManifest = {
   command: ['app.ts', '--fast'],
   cwd: '/home/ada',
   level: 'full',
-  isMasked: true,
+  masking: maskingEdition,
   machine: { hostname: 'box', platform: 'linux', architecture: 'x64', cpuModel: 'cpu', cpus: 2, memoryBytes: 1e9 },
 };
 

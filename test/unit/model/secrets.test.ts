@@ -174,6 +174,12 @@ describe('maskSecrets', () => {
     ['Command failed: dump --password=swordfish --token k3Jx9Qw2 -v', 'Command failed: dump --password=*** --token *** -v'],
     [`{ apiKey: 'open sesame', user: 'ada' }`, `{ apiKey: '***', user: 'ada' }`],
     ['{"authorization":"Basic YWRhOnNlc2FtZQ=="}', '{"authorization":"Basic ***"}'],
+    ['unsupported scheme: Basic YWRhOnNlc2FtZQ==', 'unsupported scheme: Basic ***'],
+    ['bad cookie: theme=dark; connect.sid=x; id=y from curl', 'bad cookie: *** from curl'],
+    ['{"cookie":"a=1; b=2","host":"h"}', '{"cookie":"***","host":"h"}'],
+    [`{ 'set-cookie': [\n  'a=1; Path=/',\n  'b=2'\n] }`, `{ 'set-cookie': [\n  '***'\n] }`],
+    [`{ cookies: { sid: 'x', theme: 'y' }, id: 1 }`, '{ cookies: ***, id: 1 }'],
+    ['GET /invite/dQw4w9WgXcQ', 'GET /invite/***'],
     [
       '-----BEGIN EC PRIVATE KEY-----\nMADEUP\n-----END EC PRIVATE KEY-----',
       '-----BEGIN EC PRIVATE KEY-----***-----END EC PRIVATE KEY-----',
@@ -185,6 +191,8 @@ describe('maskSecrets', () => {
   it.each([
     'GET /books/77',
     'pass: 3 fail: 0',
+    'Basic Operations, basic authentication, cookies: 3',
+    'GET /oauth2Callback/base64Encode/v1beta1api/s3Uploads',
     'key=user1234 token: expired, tokens: 123456, password: undefined',
     'GET /api/v2/getUserByIdAndName/my-first-post-2024/internationalization',
     'POST /grpc.health.v1.Health/Check',
@@ -206,13 +214,22 @@ describe('maskSecrets', () => {
     expect(maskSecrets('/tmp/9f8e7d6c5b4a3928', 'name')).toBe('/tmp/9f8e7d6c5b4a3928');
   });
 
-  it.each(['/a1', '/aB', 'token=', 'token=,', 'A /', '/a@', '-----BEGIN PRIVATE KEY-----', 'http://'])(
-    'finishes a text of %j that is too long for quadratic work',
-    (part) => {
-      const texts = [''.padEnd(1_000_000, part), part.padEnd(1_000_000, part.slice(1))];
-      expect(runInNewContext('mask()', { mask: () => texts.map((text) => maskSecrets(text)) }, { timeout: 60_000 })).toHaveLength(2);
-    },
-  );
+  it.each([
+    '/a1',
+    '/aB',
+    'token=',
+    'token=,',
+    'A /',
+    'cookie: a=b; ',
+    'cookie:["',
+    'Basic ',
+    '/a@',
+    '-----BEGIN PRIVATE KEY-----',
+    'http://',
+  ])('finishes a text of %j that is too long for quadratic work', (part) => {
+    const texts = [''.padEnd(1_000_000, part), part.padEnd(1_000_000, part.slice(1))];
+    expect(runInNewContext('mask()', { mask: () => texts.map((text) => maskSecrets(text)) }, { timeout: 60_000 })).toHaveLength(2);
+  });
 });
 
 describe('the secrets of the environment', () => {

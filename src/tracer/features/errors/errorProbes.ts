@@ -5,6 +5,7 @@ import { fail } from '../../base/guard.ts';
 import { isObject } from '../../base/properties.ts';
 import { thrownInWrappers } from '../../loading/fatalExcerpt.ts';
 import type { Tracer } from '../../sources/feature.ts';
+import { currentActivity } from '../../tasks/currentActivity.ts';
 import { arrivalOf } from './arrivals.ts';
 import { errorRecorderOf } from './errorRecorder.ts';
 import { returnedPromisesOf } from './returnedPromises.ts';
@@ -34,7 +35,7 @@ export function createErrorProbes(tracer: Tracer, resume: (task: number, value: 
     if (!errors.takeBudget(site)) return;
     const isAwaited = task !== 0 && recorder.isReactionPending;
     if (task !== 0) resume(task, undefined);
-    errors.record(site, step, error, { isAwaited, ...arrivalOf(response, recorder.sampler?.activity.contextId ?? 0), returnedNs: 0 });
+    errors.record(site, step, error, { isAwaited, ...arrivalOf(recorder, response, currentActivity.contextId), returnedNs: 0 });
   };
   return {
     E(site, code, error, task = 0, response = undefined) {

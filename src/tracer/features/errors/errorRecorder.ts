@@ -1,16 +1,17 @@
-// Records each error that a probe has seen once, and then each step of it.
+// Records each error that a probe has seen once, and then each step of it. Its message is held back: see heldMessages.ts.
 
 import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { droppedErrorsNote, type ErrorStep } from '../../../model/kinds/errorSteps.ts';
-import { causeOf, isError, maskedMessageOf, maxCauses, messageOf, nameError } from '../../base/describeError.ts';
+import { chainOf, copyStart, isError, messageOf, nameError, readMessages } from '../../base/describeError.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { keepingLastMatch } from '../../base/lastMatch.ts';
 import { dataProperty, isObject } from '../../base/properties.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
+import { currentActivity } from '../../tasks/currentActivity.ts';
+import { type HeldError, HeldMessages, noOwner, unknownOwner } from './heldMessages.ts';
 
-interface Described {
-  readonly id: number;
+interface Described extends HeldError {
   /** The start of its message. */
   readonly message: string;
   /** A reader may lack the records before the last checkpoint. */
@@ -33,6 +34,7 @@ export const errorRecorderOf: (tracer: Tracer) => ErrorRecorder = shared((tracer
 export class ErrorRecorder {
   /** Whether the thread has received a request or a job. */
   isServer = false;
+  readonly held: HeldMessages;
   readonly #tracer: Tracer;
   readonly #described = new SafeWeakMap<object, Described>();
   /** A primitive has no identity. */
@@ -44,12 +46,13 @@ export class ErrorRecorder {
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
+    this.held = new HeldMessages(tracer.recorder);
   }
 
   /** Whether a value is an error, or has been thrown. */
   isErrorValue(value: unknown): boolean {
-    if (isObject(value)) return this.#described.has(value) || isError(value);
-    return value !== undefined && value !== null && this.#lastPrimitive?.message === startOfMessage(value);
+    if (value === undefined || value === null) return false;
+    return this.#find(value) !== undefined || isError(value);
   }
 
   /** Whether the probe at a site may record another step. If not, the trace says so. */
@@ -67,42 +70,71 @@ export class ErrorRecorder {
     return false;
   }
 
-  record(site: number, step: ErrorStep, error: unknown, facts: StepFacts): void {
-    this.#tracer.recorder.observe('errorStep', site, { error: this.identify(error), step, ...facts });
+  /** `owner`: see `Arrival`. */
+  record(site: number, step: ErrorStep, error: unknown, facts: StepFacts & { readonly owner: number }): void {
+    const described = this.#describeOnce(error);
+    this.#tracer.recorder.observe('errorStep', site, { error: described.id, step, ...facts });
+    // A returned promise is found late, so it does not say what has happened last.
+    if (step !== 'returned') described.isCaught = step === 'caught';
+    this.held.add(described, this.#ownerOf(facts.owner));
   }
 
-  /** Describes an error, unless the trace has it already. @returns its id */
+  /** Records the error with which a job or a handler has failed, with its message. @returns its id */
   identify(error: unknown): number {
-    const { recorder } = this.#tracer;
-    const known = isObject(error) ? this.#described.get(error) : this.#lastPrimitive;
+    const described = this.#describeOnce(error);
+    this.held.write(described);
+    return described.id;
+  }
+
+  /** Writes the message of an error that nothing has caught, if it has passed a probe. */
+  writeIfKnown(error: unknown): void {
+    const known = this.#find(error);
+    if (known !== undefined) this.held.write(known);
+  }
+
+  #ownerOf(contextId: number): number {
+    if (contextId > 0) return contextId;
+    // Node.js 22 has no async context, so the code of a server may work for any request.
+    const isOutside = contextId === 0 && (currentActivity.followsContext || !this.isServer);
+    return isOutside ? noOwner : unknownOwner;
+  }
+
+  #find(error: unknown): Described | undefined {
+    if (isObject(error)) return this.#described.get(error);
+    return this.#lastPrimitive?.message === startOfMessage(error) ? this.#lastPrimitive : undefined;
+  }
+
+  #describeOnce(error: unknown): Described {
+    const { recorder, contract } = this.#tracer;
+    const known = this.#find(error);
     const message = startOfMessage(error);
-    const isSame = known !== undefined && (isObject(error) || known.message === message);
-    const id = isSame ? known.id : ++this.#lastId;
-    if (known?.message !== message || known.checkpoints !== recorder.checkpoints) {
-      const described = { id, message, checkpoints: recorder.checkpoints };
-      if (isObject(error)) this.#described.set(error, described);
-      else this.#lastPrimitive = described;
-      keepingLastMatch(() => this.#describe(id, error));
-    }
-    return id;
+    const { checkpoints } = recorder;
+    if (known?.message === message && known.checkpoints === checkpoints) return known;
+
+    const id = known?.id ?? ++this.#lastId;
+    const messages = contract.recordsOutput ? readMessages(error) : [];
+    const described = { id, message, checkpoints, messages, isCaught: false, isWritten: false };
+    if (isObject(error)) this.#described.set(error, described);
+    else this.#lastPrimitive = described;
+    keepingLastMatch(() => this.#describe(id, error));
+    if (contract.variablesIn !== undefined && !contract.tracksAccesses) this.held.writeAsValue(described);
+    return described;
   }
 
   #describe(id: number, error: unknown): void {
-    const { recorder, contract } = this.#tracer;
-    let link = error;
-    for (let depth = 0; depth === 0 || (link !== undefined && depth <= maxCauses); depth++) {
+    const { recorder } = this.#tracer;
+    for (const [depth, link] of chainOf(error).entries()) {
       const sites = this.#sitesOf(link, depth === 0 ? maxFrames : 1);
       recorder.observe('error', sites[0] ?? 0, {
         error: id,
         depth,
         className: nameError(link),
         errorCode: nameIn(link, 'code'),
-        text: contract.recordsOutput ? maskedMessageOf(link) : '',
+        text: '',
         table: nameIn(link, 'table') || nameIn(link, 'table_name'),
         constraint: nameIn(link, 'constraint') || nameIn(link, 'constraint_name'),
       });
       for (const caller of sites.slice(1)) recorder.observe('errorStep', caller, { error: id, step: 'called', ...noFacts }, true);
-      link = causeOf(link) === link ? undefined : causeOf(link);
     }
   }
 
@@ -114,9 +146,8 @@ export class ErrorRecorder {
   }
 }
 
-/** A copy, because a slice would keep the whole message in memory. */
 function startOfMessage(error: unknown): string {
-  return ` ${messageOf(error).slice(0, comparedLength)}`.slice(1);
+  return copyStart(messageOf(error), comparedLength);
 }
 
 /** A code or a name. Anything else in such a property can be data, which `--no-output` must not record. */

@@ -6,6 +6,7 @@ import { getPrototypeOf, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.
 import { util } from '../../base/nodeUtil.ts';
 import { type PromiseState, stateOf } from '../../base/promiseState.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
+import { currentActivity } from '../../tasks/currentActivity.ts';
 import { Connection } from '../requests/connection.ts';
 import { arrivalOf } from './arrivals.ts';
 import { errorRecorderOf } from './errorRecorder.ts';
@@ -70,7 +71,7 @@ export class ReturnedPromises {
     // Inspecting an instance of a subclass could run its code.
     if (!isPromise(value) || getPrototypeOf(value) !== promisePrototype) return;
     const { recorder } = this.#tracer;
-    const contextId = recorder.sampler?.activity.contextId ?? 0;
+    const { contextId } = currentActivity;
     this.#returned[this.#count++ % slots] = { site, timeNs: recorder.now(), contextId, promise: value, reference: null };
     this.#retainsAny = true;
   }
@@ -111,7 +112,7 @@ export class ReturnedPromises {
     const state = stateOf(promise);
     if (state.kind !== 'pending') this.#returned[slot] = undefined;
     if (state.kind !== 'rejected' || state.result === undefined || !errors.takeBudget(returned.site)) return state.kind;
-    const arrival = arrivalOf(undefined, returned.contextId);
+    const arrival = arrivalOf(this.#tracer.recorder, undefined, returned.contextId);
     errors.record(returned.site, 'returned', state.result, { isAwaited: false, ...arrival, returnedNs: returned.timeNs });
     return state.kind;
   }

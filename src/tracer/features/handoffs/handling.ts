@@ -3,8 +3,8 @@
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
 import type { Activity } from '../../recording/activity.ts';
-import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import { claim, currentActivity } from '../../tasks/currentActivity.ts';
 import type { ErrorRecorder } from '../errors/errorRecorder.ts';
 import type { ServedActivities } from '../requests/servedActivities.ts';
 import type { CallObserver, Delivery, LibraryTraits } from './items.ts';
@@ -42,7 +42,7 @@ export class Handling implements CallObserver {
     this.#delivery = delivery;
     this.#id = ++recorder.lastActivity;
     this.#startNs = recorder.now();
-    this.#outerId = recorder.sampler?.activity.contextId ?? 0;
+    this.#outerId = currentActivity.contextId;
     if (served.keepsAtStart(this.#startNs)) this.#record(undefined);
     if (this.#activity === undefined || recorder.triggers.savesSlowRequests) unchecked.add(this);
     if (this.#activity === undefined) recorder.requestFlush();
@@ -51,8 +51,8 @@ export class Handling implements CallObserver {
 
   returned(): undefined {
     const { recorder } = this.#context;
-    if (recorder.sampler !== undefined) recorder.sampler.activity.leave(this.#outerId);
-    else if (!this.#hasEnded) recorder.observe('handlerReturned', 0, { activity: this.#id });
+    currentActivity.leave(this.#outerId);
+    if (recorder.hasFullDetail && !this.#hasEnded) recorder.observe('handlerReturned', 0, { activity: this.#id });
   }
 
   fulfilled(): void {

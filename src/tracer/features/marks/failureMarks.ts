@@ -1,7 +1,7 @@
 // Records uncaught exceptions, unhandled rejections, signals and calls that end the process as marks.
 
 import { codeOf, type MarkKind, markKinds } from '../../../model/vocabulary.ts';
-import { describeError, nameError } from '../../base/describeError.ts';
+import { containedErrors, describeError, nameError } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { hasFinished } from '../../sources/processEmit.ts';
@@ -15,11 +15,15 @@ function installFailureMarks(tracer: Tracer): Listening {
   const { recorder, loading, stacks } = tracer;
   const { recordsOutput: recordsMessages, folder } = tracer.contract;
   const describe = recordsMessages ? describeError : nameError;
+  const sitesOf = (error: unknown): readonly number[] =>
+    guarded('failures', () => stacks.places?.find(error, recordsMessages, maxFrames).map((place) => stacks.sites.siteOf(place))) ?? [];
   const recordFailure = (kind: MarkKind, error: unknown): void => {
-    const stack =
-      guarded('failures', () => stacks.places?.find(error, recordsMessages, maxFrames).map((place) => stacks.sites.siteOf(place))) ?? [];
+    const contained = containedErrors(error).map((each) => ({ text: describe(each), sites: sitesOf(each) }));
+    // The stack of a `SuppressedError` shows only the end of a block.
+    const stack = contained.at(-1)?.sites ?? sitesOf(error);
     const text = describe(error);
     recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
+    for (const each of contained.slice(0, -1)) recorder.observe('disposalFailed', each.sites[0] ?? 0, { text: each.text }, true);
     recorder.triggers.onError(text);
     recorder.lookCloser('error');
     if (stack.length > 1) for (let depth = 0; depth < stack.length; depth++) recorder.observe('errorFrame', stack[depth]!, { depth });

@@ -4,7 +4,6 @@
 
 import { textLimit } from '../../../model/contract/launch.ts';
 import { maskSecrets, maskStart, withoutOpenSecret } from '../../../model/texts/secrets.ts';
-import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 
@@ -18,14 +17,19 @@ const binaryStart = 0xff;
 /** Enough for a line in which each letter has its own color. */
 const maxColoredLength = 32 * textLimit;
 
-/** The output streams, named as in `process` and in {@link markKinds}. */
-type OutputStream = 'stdout' | 'stderr';
+export type OutputStream = 'stdout' | 'stderr';
+
+interface Destination {
+  findSite(): number;
+  recordLine(text: string, site: number): void;
+  /** Whether the parts of a line get records too. */
+  readonly recordsParts: boolean;
+}
 
 /** Keeps the start of an incomplete line until the rest is written. */
 export class OutputLines {
   readonly #recorder: Recorder;
-  readonly #kind: number;
-  readonly #findSite: () => number;
+  readonly #destination: Destination;
   #incompleteLine = '';
   /** Whether a part of the incomplete line has a record. */
   #hasParts = false;
@@ -34,10 +38,9 @@ export class OutputLines {
   #recordedLength = 0;
   #partsLeft = maxParts;
 
-  constructor(recorder: Recorder, kind: OutputStream, findSite: () => number) {
-    this.#findSite = findSite;
+  constructor(recorder: Recorder, destination: Destination) {
     this.#recorder = recorder;
-    this.#kind = codeOf(markKinds, kind);
+    this.#destination = destination;
   }
 
   add(chunk: unknown, encoding: unknown): void {
@@ -56,9 +59,9 @@ export class OutputLines {
     this.#incompleteLine = rest.slice(0, maxColoredLength);
     if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
     else refuse('details');
-    const site = this.#findSite();
+    const site = this.#destination.findSite();
     for (let index = 0; index < lines.length; index++) {
-      this.#recorder.mark(this.#kind, visibleStart(lines[index]!), site);
+      this.#destination.recordLine(visibleStart(lines[index]!), site);
       if (index === 0 && lastPart !== undefined) this.#recorder.observe('linePart', site, { text: lastPart, isLast: true }, true);
     }
     this.#hasParts = false;
@@ -73,7 +76,7 @@ export class OutputLines {
   }
 
   #addPart(written: string): void {
-    if (written === '') return;
+    if (written === '' || !this.#destination.recordsParts) return;
     const isFull = this.#recordedLength >= textLimit || this.#openText.length >= maxColoredLength;
     if (!isFull) this.#openText += written.slice(0, maxColoredLength);
     if (this.#partsLeft === 0 || !this.#recorder.isFollowing) return;
@@ -82,7 +85,7 @@ export class OutputLines {
     if (--this.#partsLeft === 0) refuse('details');
     this.#hasParts = true;
     this.#recordedLength += text.length;
-    this.#recorder.observe('linePart', this.#findSite(), { text, isLast: false });
+    this.#recorder.observe('linePart', this.#destination.findSite(), { text, isLast: false });
   }
 }
 

@@ -3,7 +3,7 @@
 import { isMainThread } from 'node:worker_threads';
 import { inPackages, runnerNamed } from '../../../model/testRunners.ts';
 import type { Loading } from '../../loading/installLoading.ts';
-import type { Recorder } from '../../recording/recorder.ts';
+import { dataPipesOf } from '../../sources/dataPipes.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { watchAva } from './ava.ts';
 import { ExpectedErrors } from './expectedErrors.ts';
@@ -28,7 +28,8 @@ function installTests(tracer: Tracer): Listening {
   };
 }
 
-function watchRunners({ recorder, resources, isAttached }: Tracer, loading: Loading, tests: TestRecorder): void {
+function watchRunners(tracer: Tracer, loading: Loading, tests: TestRecorder): void {
+  const { resources } = tracer;
   const { triggers } = loading;
   triggers.add('tests', inPackages(runnerNamed('vitest').evaluators.slice(0, 1)), () =>
     triggers.onUserCode('tests', (globals) => watchVitest(globals, tests)),
@@ -36,7 +37,7 @@ function watchRunners({ recorder, resources, isAttached }: Tracer, loading: Load
   triggers.add('tests', inPackages(runnerNamed('jest').evaluators.slice(0, 1)), () =>
     triggers.onUserCode('tests', (globals) => watchJest(globals, tests)),
   );
-  watchRunnerCommands(loading, recorder, !isAttached);
+  watchRunnerCommands(loading, tracer);
   watchNodeTest(resources, tests);
   watchMocha(loading, tests);
   watchPlaywright(loading, tests);
@@ -48,14 +49,16 @@ function watchRunners({ recorder, resources, isAttached }: Tracer, loading: Load
 const commands =
   /\/node_modules\/(?:(vitest)\/vitest\.mjs|(jest)(?:-cli)?\/bin\/jest\.js|(mocha)\/bin\/(?:mocha\.js|_mocha)|@?(playwright)(?:\/test)?\/cli\.js|(ava)\/entrypoints\/cli\.m?js|(tap)\/dist\/esm\/run\.mjs)$/;
 
-function watchRunnerCommands({ triggers }: Loading, recorder: Recorder, isFromStart: boolean): void {
+function watchRunnerCommands({ triggers }: Loading, tracer: Tracer): void {
   if (!isMainThread) return;
-  if (process.execArgv.includes('--test'))
-    recorder.observe('runnerStarted', 0, { name: 'node --test', isFromStart, isIsolating: isIsolatingRunner() });
+  const recordRunner = (name: string, isIsolating: boolean): void => {
+    tracer.recorder.observe('runnerStarted', 0, { name, isFromStart: !tracer.isAttached, isIsolating });
+    dataPipesOf(tracer).isRunner = true;
+  };
+  if (process.execArgv.includes('--test')) recordRunner('node --test', isIsolatingRunner());
   triggers.add('tests', commands, (url) => {
     const name = commands.exec(url)!.slice(1).join('');
     // Playwright's command also installs and opens browsers.
-    if (name !== 'playwright' || process.argv[2] === 'test')
-      recorder.observe('runnerStarted', 0, { name, isFromStart, isIsolating: false });
+    if (name !== 'playwright' || process.argv[2] === 'test') recordRunner(name, false);
   });
 }

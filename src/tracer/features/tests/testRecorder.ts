@@ -1,19 +1,21 @@
 // Records the start and the end of tests as activities.
 
 import { titleSeparator } from '../../../model/testRunners.ts';
+import { maskQuotedInput } from '../../../model/texts/errorMessages.ts';
 import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
+import { keepAssertedValues, readMessages } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
 import type { Loading } from '../../loading/installLoading.ts';
 import type { Activity } from '../../recording/activity.ts';
-import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { ErrorSites } from '../../resources/errorSites.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import type { RecordedResources } from '../../tasks/asyncResources.ts';
+import { claim } from '../../tasks/currentActivity.ts';
 import type { ExpectedErrors } from './expectedErrors.ts';
 import { type Compared, failureText } from './failureText.ts';
 
@@ -52,6 +54,7 @@ export class TestRecorder {
   define(): void {
     if (!this.#hasDefined) this.#recorder.observe('testDefined', 0, {});
     this.#hasDefined = true;
+    keepAssertedValues();
   }
 
   /** Records the file whose tests the thread runs now, after which a worker is named. Ignores anything but a path. */
@@ -68,6 +71,7 @@ export class TestRecorder {
   start(test: object, titles: readonly string[], scope?: number): void {
     if (this.#running.has(test)) return;
     this.#expected.beforeTest();
+    keepAssertedValues();
     const activity = this.#recorder.startActivity('test', nameOf(titles));
     this.#running.set(test, activity);
     claim(this.#recorder, activity.id, true);
@@ -142,7 +146,7 @@ export class TestRecorder {
     const { message, stack, frames, place: given }: ReportedError = typeof error === 'string' ? { message: error } : Object(error);
     const place = given ?? this.#placeOf(frames === undefined ? { message, stack } : { message: '', stack: frames }, this.#recordsMessages);
     return {
-      detail: this.#recordsMessages && typeof message === 'string' ? failureText(message, error as Compared) : '',
+      detail: this.#recordsMessages && typeof message === 'string' ? failureText(withoutInput(error, message), error as Compared) : '',
       site: this.#siteOf(place),
     };
   }
@@ -156,4 +160,9 @@ export class TestRecorder {
 
 function nameOf(titles: readonly string[]): string {
   return maskSecrets(titles.join(titleSeparator));
+}
+
+/** A diff can be longer than the part of a message that is read otherwise. */
+function withoutInput(error: unknown, text: string): string {
+  return maskQuotedInput({ ...readMessages(error)[0]!, text });
 }

@@ -6,8 +6,8 @@
 import { tickNs } from '../../../model/contract/levels.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { currentAsyncId } from '../../tasks/asyncResources.ts';
+import { type CurrentActivity, currentActivity } from '../../tasks/currentActivity.ts';
 import type { AwaitedCalls } from './awaitedCalls.ts';
-import { CurrentActivity } from './currentActivity.ts';
 import { RecentSteps } from './recentSteps.ts';
 import * as stepKinds from './stepKinds.ts';
 import { siteShift } from './stepLayout.ts';
@@ -22,7 +22,7 @@ const slots = 1024;
 const noTask = 0;
 
 export class Sampler {
-  readonly activity: CurrentActivity = new CurrentActivity();
+  readonly activity: CurrentActivity = currentActivity;
   // Every probe reads these four. V8 takes a field for a constant only if it is written once, which `declare` makes true.
   declare private readonly recorder: Recorder;
   declare private readonly turnCount: Int32Array;

@@ -3,6 +3,7 @@
 import { dirname } from 'node:path';
 import { attempt } from '../../../../model/attempt.ts';
 import { factProbes } from '../../../../model/source/factProbes.ts';
+import { keepWordsOf } from '../../../../model/texts/errorMessages.ts';
 import { guarded } from '../../../base/guard.ts';
 import { Module } from '../../../base/nodeModules.ts';
 import { shared, type Tracer } from '../../../sources/feature.ts';
@@ -21,6 +22,7 @@ const programSourceOf: (tracer: Tracer) => ProgramSource | undefined = shared((t
   const source = new ProgramSource(dirname(contract.preload), (read) => readUnobserved(read, tracer));
   for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) source.addModule(path);
   if (isAttached) for (const name of attempt(findEarlierScripts) ?? []) source.addModule(name);
+  keepWordsOf(source);
   topicOf('moduleLoaded').listen('messages', (name) => source.addModule(name));
   topicOf('moduleRead').listen('messages', (path, text) => source.addModule(path, text));
   return source;

@@ -1,6 +1,8 @@
-// Knows at level `watch` for which request or test the running code works. Level `full` needs none of this: it records each task's creator.
+// Knows for which request, job or test the running code works. Level `watch` records that for each call. Level `full` records each task's
+// creator instead, and asks here only to whom an error belongs.
 
-import { createContext, currentAsyncId, isInOwnContext } from '../../tasks/asyncResources.ts';
+import type { Recorder } from '../recording/recorder.ts';
+import { createContext, currentAsyncId, isInOwnContext } from './asyncResources.ts';
 
 export class CurrentActivity {
   /** Undefined if the async context needs hooks, as in Node.js 22. Only the callback in which a request arrives is then known. */
@@ -62,4 +64,12 @@ export class CurrentActivity {
     const id = this.contextId;
     if (id > 0) this.#context?.enter(-id);
   }
+}
+
+export const currentActivity: CurrentActivity = new CurrentActivity();
+
+/** From here on, the running code works for the activity with this id. At level `full`, the record of its start says so, if it has one. */
+export function claim(recorder: Recorder, id: number, hasStartRecord: boolean): void {
+  currentActivity.enter(id);
+  if (recorder.hasFullDetail && !hasStartRecord) recorder.observe('claim', 0, { activity: id, claim: 'start' });
 }

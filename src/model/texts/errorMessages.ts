@@ -1,0 +1,185 @@
+// Masks the input that Node.js, V8 or a database has quoted in the message of an error.
+//
+// The *author* of a message decides what its quotes mean. In a message of the platform or of a database, a quote is input unless it is a
+// word of the program's source. The program's own messages keep their quotes, and lose only the input that they repeat from such a message:
+//
+//   Key (name)=(Ada) already exists.     by a database   →   Key (name)=(***) already exists.
+//   cannot register "Ada" in "shop"      by the program  →   cannot register "***" in "shop"
+
+import { outlineCommand } from './commandOutline.ts';
+import { minSecretLength } from './fingerprints.ts';
+import { patterns } from './secretPatterns.ts';
+import { mask, maskMessage } from './secrets.ts';
+
+/** `test`: an assertion of a test, whose values stay readable. `program`: the user's code or a package. */
+export type Author = 'platform' | 'database' | 'test' | 'program';
+
+export interface ErrorMessage {
+  readonly text: string;
+  readonly author: Author;
+  /** If a command has failed: where its command line ends in `text`. The child's error output follows it. */
+  readonly commandEnd?: number;
+  /** Recent messages whose input this one may repeat. */
+  readonly earlier?: readonly ErrorMessage[];
+}
+
+/** Whether the loaded code has a word as an identifier or in a string literal. */
+export interface SourceText {
+  spells(word: string): boolean;
+  /** As `spells`, without the packages. */
+  userSpells(word: string): boolean;
+}
+
+/** A shorter value is too likely to be something else as well. */
+const minRepeatedLength = 3;
+const failedCommand = 'Command failed: ';
+const textsWithoutInput: readonly string[] = [mask, 'undefined', 'null', '[object Object]'];
+const classesOfV8: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError', 'ReferenceError', 'URIError'];
+
+/** Without the source, a word without digits counts as the name of a property, and no word as that of a column. */
+const unknownSource: SourceText = { spells: (word) => patterns.plainName.test(word), userSpells: () => false };
+const emptySource: SourceText = { spells: () => false, userSpells: () => false };
+let source = unknownSource;
+
+/** From now on, this thread keeps the quoted words of this source readable. */
+export function keepWordsOf(programSource: SourceText): void {
+  source = programSource;
+}
+
+/** Whether Node.js or V8 creates errors with this class or code. The errors of system calls quote only paths, which a trace has anyway. */
+export function isOfPlatform(className: string, code: string): boolean {
+  return classesOfV8.includes(className) || code.startsWith('ERR_');
+}
+
+/** Whether a message can have input that a later one may repeat. */
+export function mayQuoteInput({ text, author }: ErrorMessage): boolean {
+  return author === 'platform' || author === 'database' || text.startsWith(failedCommand);
+}
+
+/** The message as a trace may contain it: without quoted input, secrets and mail addresses. O(length × earlier messages). */
+export function maskErrorMessage(message: ErrorMessage): string {
+  return maskMessage(maskQuotedInput(message));
+}
+
+/** As {@link maskErrorMessage}, for a text such as `TypeError: message`, if nothing else is known about the error. */
+export function maskDescribedError(description: string): string {
+  const start = description.includes(': ') ? description.indexOf(': ') : 0;
+  const className = description.slice(0, start);
+  if (!isOfPlatform(className, '')) return maskErrorMessage({ text: description, author: 'program' });
+  return `${className}: ${maskErrorMessage({ text: description.slice(start + ': '.length), author: 'platform' })}`;
+}
+
+/** As {@link maskErrorMessage}, for a caller that masks secrets itself. */
+export function maskQuotedInput(message: ErrorMessage): string {
+  if (message.author === 'test') return message.text;
+  let masked = maskOwnInput(message, source);
+  for (const earlier of message.earlier ?? []) if (earlier.text !== message.text) masked = maskRepeats(masked, earlier);
+  return masked;
+}
+
+function maskOwnInput(message: ErrorMessage, words: SourceText): string {
+  const { text, author } = message;
+  if (text.includes(failedCommand)) return maskFailedCommand(message);
+  if (author === 'database') return maskDatabaseMessage(text, words);
+
+  const masked = maskKnownPhrases(text);
+  if (author !== 'platform') return masked;
+  const isName = (word: string): boolean => textsWithoutInput.includes(word) || patterns.filePath.test(word) || words.spells(word);
+  const withoutBareInput = masked.replace(patterns.bareInput, (input) => (isName(input) ? input : mask));
+  return maskQuoted(withoutBareInput, blankWords(withoutBareInput.replaceAll(patterns.parameterName, blank), isName));
+}
+
+/** These are masked in every message, because frameworks copy them into errors of their own, out of sight of the tracer. */
+function maskKnownPhrases(text: string): string {
+  const withoutRow = text.replace(patterns.rowValues, mask).replace(patterns.receivedArgument, mask);
+  if (!withoutRow.includes(' is not valid JSON')) return withoutRow;
+  return withoutRow.replace(patterns.jsonText, mask).replace(patterns.jsonLetter, mask);
+}
+
+/** `Command failed: mysqldump -u*** -p*** ***`. The child's error output stays if it is known where it starts. */
+function maskFailedCommand({ text, commandEnd }: ErrorMessage): string {
+  const start = text.indexOf(failedCommand) + failedCommand.length;
+  const end = commandEnd ?? `${text}\n`.indexOf('\n', start);
+  const line = text.slice(start, end);
+  // The message does not say whether a shell has read the line, so both readings are masked.
+  const asArguments = outlineCommand(line.split(' ')).join(' ');
+  const outline = outlineCommand(['sh', '-c', asArguments])[2]!;
+
+  const rest = text.slice(end);
+  const isRestUnknown = commandEnd === undefined && rest.trim() !== '';
+  const output = isRestUnknown ? `\n${mask}` : maskValues(rest, valuesIn(line, outline));
+  return text.slice(0, start) + outline + output;
+}
+
+/** `Duplicate entry '***' for key 'users.email'`. */
+function maskDatabaseMessage(message: string, words: SourceText): string {
+  const isOfStatement = (name: string): boolean => name.split('.').every((part) => words.userSpells(part));
+  const maskUnlessSpelled = (name: string): string => (isOfStatement(name) ? name : mask);
+  const text = reasonIn(message)
+    .replace(patterns.leadingStatement, `${mask} `)
+    .replace(patterns.listedValues, `$1${mask}`)
+    .replace(patterns.rowValues, mask)
+    .replace(patterns.wordOfStatement, maskUnlessSpelled);
+  return maskQuoted(text, text.replaceAll(patterns.quotedName, blank)).trimEnd();
+}
+
+/** Prisma starts with an empty line and the code of the call, and ends with the reason. */
+function reasonIn(message: string): string {
+  return message.startsWith('\n') ? message.slice(message.trimEnd().lastIndexOf('\n') + 1) : message;
+}
+
+function blank(text: string): string {
+  return ' '.repeat(text.length);
+}
+
+function blankWords(text: string, isName: (word: string) => boolean): string {
+  return text.replaceAll(patterns.quotedWord, (quoted, _quote, word: string) => (word.length < 2 || isName(word) ? blank(quoted) : quoted));
+}
+
+/**
+ * A value can contain quotes, which are not always escaped. So everything from the first quote to the last is masked.
+ * @param withoutNames - `text` with spaces instead of the quoted names, whose quotes don't count
+ */
+function maskQuoted(text: string, withoutNames: string): string {
+  const quotes = [...withoutNames.matchAll(patterns.quote)].map(({ index }) => index);
+  if (quotes.length === 0) return text;
+  const start = text.slice(0, quotes[0]! + 1);
+  // Without a closing quote, the message was cut within the value.
+  const isClosed = quotes.length > 1 && text[quotes.at(-1)!] === text[quotes[0]!];
+  return start + mask + (isClosed ? text.slice(quotes.at(-1)) : '');
+}
+
+/** For a message such as that of `new Error('Could not save: ' + error.message)`, or one that names the same value. */
+function maskRepeats(text: string, earlier: ErrorMessage): string {
+  const masked = text.includes(earlier.text) ? text.replaceAll(earlier.text, () => maskOwnInput(earlier, source)) : text;
+  // Searching the source takes longer than searching the text, so that comes last.
+  const values = valuesIn(earlier.text, maskOwnInput(earlier, emptySource));
+  const repeated = values.filter((value) => masked.includes(value) && !source.spells(value));
+  return maskValues(masked, repeated);
+}
+
+/** The parts of `text` that `masked` hides, and the items of those that are lists. */
+function valuesIn(text: string, masked: string): readonly string[] {
+  const kept = masked.split(mask);
+  const values: string[] = [];
+  let start = text.indexOf(kept[0]!) + kept[0]!.length;
+  for (const following of kept.slice(1)) {
+    const found = following === '' ? -1 : text.indexOf(following, start);
+    const end = found < 0 ? text.length : found;
+    const value = text.slice(start, end);
+    values.push(value, ...value.split(patterns.itemSeparator));
+    start = end + following.length;
+  }
+  return values.filter((value) => value.length >= minRepeatedLength);
+}
+
+/** A short value within a longer word is something else. */
+function maskValues(text: string, values: readonly string[]): string {
+  let result = text;
+  for (const value of values) {
+    const whole = result;
+    const isInWord = (at: number): boolean => patterns.wordCharacter.test((whole[at - 1] ?? '') + (whole[at + value.length] ?? ''));
+    result = whole.replaceAll(value, (_, at: number) => (value.length < minSecretLength && isInWord(at) ? value : mask));
+  }
+  return result;
+}

@@ -1,0 +1,75 @@
+// The message of an error reaches the trace only if its request, test or process fails.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { errorText, recordedErrorsOf } from '../../../src/analysis/errors/recordedErrors.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { translateText } from '../../../src/text/translate.ts';
+import { recordSource } from '../support/record.ts';
+import { runCliHere } from '../support/runCliHere.ts';
+
+const textsIn = (path) => recordedErrorsOf(loadTrace(path).trace).map(({ facts }) => errorText(facts));
+const handle = `const handle = (name) => { try { throw new Error(['about', name].join(' ')); } catch {} };`;
+
+it.each([['full'], ['watch']])('of concurrent requests, only the failed one has its messages at level %s @variant %#', async (level) => {
+  const source = `import { once } from 'node:events'; import { createServer } from 'node:http';
+    ${handle}
+    const statuses = [200, 400, 500];
+    const together = Promise.withResolvers();
+    let arrived = 0;
+    const server = createServer(async (request, response) => {
+      const status = Number(request.url.slice(1));
+      if (++arrived === statuses.length) together.resolve();
+      await together.promise;
+      handle(status);
+      try { throw new Error(['reason', status].join(' ')); } catch { response.writeHead(status).end(); }
+    });
+    handle('the start');
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    await Promise.all(statuses.map((status) => fetch('http://127.0.0.1:' + server.address().port + '/' + status)));
+    server.close();`;
+  const { trace } = await recordSource('server.mjs', source, ['--level', level]);
+  expect(textsIn(trace).toSorted()).toEqual([...Array(5).fill('Error'), 'Error: about 500', 'Error: reason 500']);
+  expect(readFileSync(trace, 'latin1').match(/(?:about|reason) (?:\d{3}|the)/g)).toEqual(['about 500', 'reason 500']);
+});
+
+it('a failed test has its messages and the values of its assertion, and a passing one has none', async () => {
+  const source = `import assert from 'node:assert'; import { execFileSync } from 'node:child_process'; import { test } from 'node:test';
+    ${handle}
+    test('passes', () => handle('passing'));
+    test('fails', () => { handle('failing'); assert.strictEqual('ad' + 'a', 'gra' + 'ce'); });
+    test('runs a command', () => execFileSync('git', ['-p' + 'sword' + 'fish'], { stdio: 'ignore' }));`;
+  const { trace } = loadTrace((await recordSource('some.test.mjs', source)).trace);
+  expect(recordedErrorsOf(trace).map(({ facts }) => errorText(facts))).toEqual(['Error', 'Error: about failing']);
+  const messages = collectFindings(trace).map(({ message }) => translateText(message));
+  expect(messages).toEqual([expect.stringContaining(`'ada' !== 'grace'`), expect.stringMatching(/Command failed: git -p\*{3}$/)]);
+});
+
+it('a process that exits with an error code has the messages of the errors that it has handled', async () => {
+  const { trace } = await recordSource('fails.mjs', `${handle} handle('the input'); process.exitCode = 2;`);
+  expect(textsIn(trace)).toEqual(['Error: about the input']);
+});
+
+it('--variables records the message of a handled error, and exports treat it as a value', async () => {
+  const { cwd, trace } = await recordSource('handles.mjs', `${handle} handle('ada');`, ['--variables']);
+  expect(textsIn(trace)).toEqual(['Error: about ada']);
+  const exported = async (...options) => {
+    await runCliHere(cwd, 'export', trace, '--format', 'ndjson', '-o', 'out.ndjson', ...options);
+    return readFileSync(join(cwd, 'out.ndjson'), 'utf8');
+  };
+  expect(await exported()).toMatch(/^(?!.*about ada).*"className":"Error"/s);
+  expect(await exported('--variables')).toMatch(/"kind":"errorMessage".*about ada/);
+});
+
+it('an uncaught SuppressedError names both errors with their lines', async () => {
+  const source = `{
+    using file = { [Symbol.dispose]() { throw new RangeError('close failed'); } };
+    throw new Error('query failed');
+  }`;
+  const [{ message, location, related }] = collectFindings(loadTrace((await recordSource('both.cjs', source)).trace).trace);
+  expect(translateText(message)).toBe('Uncaught error: SuppressedError: RangeError: close failed, after Error: query failed');
+  expect([location.line, related[0].location.line]).toEqual([3, 2]);
+  expect(translateText(related[0].message)).toBe('A disposer then threw RangeError: close failed');
+});
