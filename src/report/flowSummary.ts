@@ -70,7 +70,9 @@ function describeLongestWait(trace: Trace, wait: QueueWait): string {
 }
 
 const reasons: Readonly<Record<NonNullable<Cause['reason']>, string>> = {
-  notTraced: translatable('It starts a flow of its own, because its sender was not traced.'),
+  notTraced: translatable(
+    'It starts a flow of its own, because no recorded send matches it. Its sender may not be traced, or may reach the broker at another address.',
+  ),
   noKey: translatable('It starts a flow of its own, because neither an id nor its payload identifies its sender.'),
   backlog: translatable('It starts a flow of its own, because its queue had items from before the recording.'),
   missingRecords: translatable('It starts a flow of its own, because the record of its send may be missing.'),

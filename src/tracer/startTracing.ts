@@ -21,6 +21,7 @@ import { handoffs } from './features/handoffs/installHandoffs.ts';
 import { blockedStreams } from './features/hangs/blockedStreams.ts';
 import { growingBuffers } from './features/hangs/growingBuffers.ts';
 import { missedEvents } from './features/hangs/missedEvents.ts';
+import { lateResponses } from './features/hangs/obstacles.ts';
 import { unreadResponses } from './features/hangs/watchResponses.ts';
 import { listenerCounts } from './features/history/listenerCounts.ts';
 import { streamHistory } from './features/history/streamHistory.ts';
@@ -45,6 +46,7 @@ import { traits } from './features/process/readVariables.ts';
 import { runFacts } from './features/process/runFacts.ts';
 import { cpuProfile } from './features/profile/cpuProfile.ts';
 import { liveAllocations } from './features/profile/liveAllocations.ts';
+import { ownFailures } from './features/requests/ownFailures.ts';
 import { serverRequests } from './features/requests/requests.ts';
 import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
@@ -156,6 +158,8 @@ const features: readonly Feature[] = [
   failedListens,
   unreadResponses,
   secondResponses,
+  ownFailures,
+  lateResponses,
   workOrigins,
   callers,
   missedEvents,

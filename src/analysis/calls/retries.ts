@@ -1,4 +1,7 @@
 // Finds retries: outgoing calls that the failure of an equal call has led to. The timers between the two are their back-off.
+//
+// A program that keeps its work in a queue or a database leaves no such chain of causes. There, the next equal GET or HEAD for the same
+// request, or outside of all requests, is the retry. Calls with a body can be equal in their length only, so they need the chain.
 
 import { taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
@@ -6,6 +9,7 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { SliceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { ownerAt } from '../attribution/owners.ts';
 import { pointOfTask } from '../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { noteCutSearch } from '../cutSearches.ts';
@@ -28,6 +32,7 @@ interface Retries {
 
 /** Streams and clients pass a response through many ticks and reactions. */
 const maxBlocks = 200;
+const withoutBody = /^(?:GET|HEAD) /;
 const maxSearches = 5000;
 /** A call that a timer aborts fails within a few turns of the event loop. An abort after a longer time has another cause. */
 const maxClosingNs = 50e6;
@@ -59,8 +64,32 @@ export const retriesOf: (trace: Trace) => Retries = oncePerTrace((trace) => {
       }
     }
   }
+  addQueuedRetries(trace, retries.byCall);
   return retries;
 });
+
+function addQueuedRetries(trace: Trace, byCall: Map<SpanIndex, Retry>): void {
+  const retried = new Set(Array.from(byCall.values(), ({ failed }) => failed));
+  const lastFailed = new Map<string, SpanIndex>();
+  for (const row of observationsOf(trace, 'callFailed', 'callRepeated')) {
+    const thread = trace.tasks.thread[row.task];
+    const call = callStartedAt(trace, thread, row.kind === 'callFailed' ? row.callNs : row.timeNs);
+    if (call < 0 || !withoutBody.test(trace.strings[trace.spans.name[call]])) continue;
+    const key = `${thread} ${row.target} ${ownerAt(trace, trace.spans.task[call], trace.spans.startNs.at(call))?.span}`;
+    if (row.kind === 'callFailed') {
+      lastFailed.set(key, call);
+      continue;
+    }
+
+    const failed = lastFailed.get(key);
+    if (failed === undefined || retried.has(failed) || byCall.has(call)) continue;
+    retried.add(failed);
+    byCall.set(call, { failed, attempt: 0, backOffNs: 0 });
+  }
+  // Both kinds of retries can alternate for one URL.
+  const inOrder = [...byCall].sort(([a], [b]) => trace.spans.startNs.at(a) - trace.spans.startNs.at(b));
+  for (const [call, retry] of inOrder) byCall.set(call, { ...retry, attempt: (byCall.get(retry.failed)?.attempt ?? 1) + 1 });
+}
 
 /** node:http reports an abort only when the socket has closed, and a client need not wait for that. */
 function isTimeoutOf(trace: Trace, block: SliceIndex, { task, callNs, timeNs }: Observation<'callFailed'>): boolean {

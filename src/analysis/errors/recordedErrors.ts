@@ -169,16 +169,19 @@ function findThrow(trace: Trace, created: ErrorFacts, first: StepOfError): Sourc
 
 function activityOfStep(trace: Trace, { task, timeNs, arrivalNs, isArrivalExact, returnedNs }: Observation<'errorStep'>): SpanIndex {
   const thread = trace.tasks.thread[task];
-  if (arrivalNs > 0) {
-    const own = activitiesOf(trace)[thread];
-    const span = own[countBefore(own.length, (at) => trace.spans.startNs.at(own[at]) < arrivalNs - roundingNs)] ?? -1;
-    // Under load, a request that succeeds can remain without a record.
-    return span >= 0 && isArrivalExact && trace.spans.startNs.at(span) > arrivalNs + roundingNs ? -1 : span;
-  }
+  if (arrivalNs > 0) return requestArrivedAt(trace, thread, arrivalNs, isArrivalExact);
   const owner = returnedNs > 0 ? ownerOfMoment(trace, thread, returnedNs) : ownerAt(trace, task, timeNs);
   if (owner === null) return -1;
   // The callback of a shared connection is presumed to work for the activity that has opened it.
   return owner.basis === 'recorded' || countOpen(trace, thread, returnedNs || timeNs) <= 1 ? owner.span : -1;
+}
+
+/** `isExact`: whether the request had no record yet. Otherwise its record was written a moment after it arrived. −1 if it has none. */
+export function requestArrivedAt(trace: Trace, thread: number, arrivalNs: Nanoseconds, isExact: boolean): SpanIndex {
+  const own = activitiesOf(trace)[thread];
+  const span = own[countBefore(own.length, (at) => trace.spans.startNs.at(own[at]) < arrivalNs - roundingNs)] ?? -1;
+  // Under load, a request that succeeds can remain without a record.
+  return span >= 0 && isExact && trace.spans.startNs.at(span) > arrivalNs + roundingNs ? -1 : span;
 }
 
 const endsByThread = oncePerTrace((trace) =>

@@ -2,7 +2,7 @@
 
 import { spanCode } from '../../model/codes.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -54,14 +54,27 @@ export function sendsBefore(trace: Trace, first: SpanIndex): readonly Send[] {
   return causes.flatMap(({ send }) => send ?? []).slice(0, maxSendsBefore);
 }
 
-/** The lines that the code of an activity has printed, in their order. */
+/** The lines that the code of an activity has printed, in their order. That includes its workers and child processes. */
 export function outputOfActivity(trace: Trace, span: SpanIndex): readonly string[] {
   return (outputByOwner(trace).get(span) ?? []).flatMap(({ text }) => text.split('\n'));
 }
 
 const outputByOwner = oncePerTrace((trace) =>
-  Map.groupBy(printedOutputOf(trace), ({ task, atNs }) => remoteOwnerAt(trace, task, atNs)?.span ?? -1),
+  Map.groupBy(printedOutputOf(trace), ({ task, thread, atNs }) => {
+    const span = remoteOwnerAt(trace, task, atNs)?.span ?? -1;
+    // What a client prints about a message of the activity is the client's own output.
+    return span >= 0 && isWithinProcess(trace, thread, trace.spans.thread[span]) ? span : -1;
+  }),
 );
+
+/** Whether a thread belongs to the process of another one, or to one that this process has started. */
+function isWithinProcess({ threads }: Trace, thread: ThreadIndex, other: ThreadIndex): boolean {
+  let main = other;
+  while (threads[main].threadId !== 0 && threads[main].creator >= 0) main = threads[main].creator;
+  let ancestor = thread;
+  while (ancestor >= 0 && ancestor !== main) ancestor = threads[ancestor].creator;
+  return ancestor === main;
+}
 
 /** The line that has sent a command or an outgoing call. For other activities: their first function, or else the source of their span. */
 export function placeOfActivity(trace: Trace, span: SpanIndex): SourceLocation | null {

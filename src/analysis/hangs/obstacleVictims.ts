@@ -6,6 +6,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds, transports } from '../../model/vocabulary.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { tasksOfActivity } from '../attribution/owners.ts';
+import { type StartedSpan, startedSpansOf } from '../attribution/startedSpans.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { awaitedEventOf, placeOf, sourceOfWait } from '../waitGraph/describeWaits.ts';
 import { isOverdue, longWaitNs } from '../waitGraph/overdue.ts';
@@ -97,12 +98,14 @@ function waitersAt(trace: Trace, { thread, source }: Obstacle): readonly WaitNod
   );
 }
 
-/** Whether an async function at the site, or one that works for its request, has a call that lasted as long as the obstacle. O(tasks). */
+/** Whether an async function at the site, or a function, command or outgoing call of its request, lasted as long as the obstacle. O(tasks). */
 export function hasLastingCall(trace: Trace, { thread, source, fromNs, toNs, requestNs }: Omit<Obstacle, 'kind' | 'count'>): boolean {
   const { tasks, sources, spans } = trace;
   const request = requestNs ? activitiesOf(trace)[thread].find((span) => spans.startNs.at(span) >= requestNs) : undefined;
   const isWorking = (task: number): boolean => taskKinds[tasks.kind[task]] === 'async function' && !(tasks.settledNs.at(task) < toNs);
   if (request !== undefined && tasksOfActivity(trace, request).some(isWorking)) return true;
+  const isOpen = ({ span }: StartedSpan): boolean => !(spans.endNs.at(span) < toNs);
+  if (request !== undefined && startedSpansOf(trace).get(request)?.some(isOpen)) return true;
   for (let task = 0; task < tasks.count; task++) {
     const own = tasks.source[task];
     if (sources.line[own] !== sources.line[source] || sources.file[own] !== sources.file[source]) continue;

@@ -1,9 +1,9 @@
 // Applies the rules for the messages of errors to a run whose tracer wrote every message.
 //
 // Such a run has a message in each observation `error`. The steps of the error follow it closely, so its frame and the next one show
-// whether the program has caught the error for good. That message is left out, and any other one is masked.
+// whether it can belong to a failure. Such a message is masked, and any other one is left out.
 
-import { markCode } from '../../model/codes.ts';
+import { markCode, ownerCodes } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, type ObservationKind, observationTypes } from '../../model/facts/observations.ts';
@@ -35,10 +35,15 @@ export function maskFailure(text: string, opcode: number, markKind: number): str
   return opcode === op.mark && isAlarm(markKind) ? maskDescribedError(text) : text;
 }
 
-/** The ids of the errors that may be the reason for a failure. */
+/** The ids of the errors that may be the reason for a failure, or that a failed activity had while no other one was open. */
 function findUnhandled(frames: readonly Frame[]): ReadonlySet<number> {
   const escaped = new Set<number>();
   const unhandled = new Set<number>();
+  /** By open activity. */
+  const ownErrors = new Map<number, Set<number>>();
+  const start = (_time: number, id: number, kind: number): void => {
+    if (ownerCodes.has(kind)) ownErrors.set(id, new Set());
+  };
   const fail = (): void => {
     for (const error of escaped) unhandled.add(error);
     escaped.clear();
@@ -49,11 +54,17 @@ function findUnhandled(frames: readonly Frame[]): ReadonlySet<number> {
       if (kind === observationTypes.handlerFailed.code) unhandled.add(decode('handlerFailed', fields).error);
       if (kind !== observationTypes.errorStep.code) return;
       const { error, step } = decode('errorStep', fields);
+      if (ownErrors.size === 1) for (const errors of ownErrors.values()) errors.add(error);
       if (step === 'caught') escaped.delete(error);
       else if (step !== 'called') escaped.add(error);
     },
-    activityEnd(_time, _id, _kind, _name, _site, outcome) {
-      if (activityOutcomes[outcome] !== 'succeeded') fail();
+    activityStart: start,
+    lateActivityStart: start,
+    activityEnd(_time, id, kind, _name, _site, code) {
+      const outcome = activityOutcomes[code];
+      if (outcome === 'failed') for (const error of ownErrors.get(id) ?? []) unhandled.add(error);
+      if (outcome !== 'succeeded' && ownerCodes.has(kind)) fail();
+      ownErrors.delete(id);
     },
     mark(_time, kind) {
       if (kind === markCode.uncaughtException || kind === markCode.unhandledRejection) fail();

@@ -682,6 +682,8 @@ const rows = {
   outputTags: { tags: 'text' },
   /** The uncaught error before it is a `SuppressedError`, because a disposer has then thrown this error at the site. */
   disposalFailed: { text: 'text' },
+  /** The site ends a response that has a status of 500 or above. The fields identify its request, as in `errorStep`. */
+  failureSent: { requestNs: 'time', isArrivalExact: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -39,12 +39,6 @@ const classesOfV8: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError'
 /** Without the source, a word without digits counts as the name of a property, and no word as that of a column. */
 const unknownSource: SourceText = { spells: (word) => patterns.plainName.test(word), userSpells: () => false };
 const emptySource: SourceText = { spells: () => false, userSpells: () => false };
-let source = unknownSource;
-
-/** From now on, this thread keeps the quoted words of this source readable. */
-export function keepWordsOf(programSource: SourceText): void {
-  source = programSource;
-}
 
 /** Whether Node.js or V8 creates errors with this class or code. The errors of system calls quote only paths, which a trace has anyway. */
 export function isOfPlatform(className: string, code: string): boolean {
@@ -57,8 +51,8 @@ export function mayQuoteInput({ text, author }: ErrorMessage): boolean {
 }
 
 /** The message as a trace may contain it: without quoted input, secrets and mail addresses. O(length × earlier messages). */
-export function maskErrorMessage(message: ErrorMessage): string {
-  return maskMessage(maskQuotedInput(message));
+export function maskErrorMessage(message: ErrorMessage, source: SourceText = unknownSource): string {
+  return maskMessage(maskQuotedInput(message, source));
 }
 
 /** As {@link maskErrorMessage}, for a text such as `TypeError: message`, if nothing else is known about the error. */
@@ -70,10 +64,10 @@ export function maskDescribedError(description: string): string {
 }
 
 /** As {@link maskErrorMessage}, for a caller that masks secrets itself. */
-export function maskQuotedInput(message: ErrorMessage): string {
+export function maskQuotedInput(message: ErrorMessage, source: SourceText = unknownSource): string {
   if (message.author === 'test') return message.text;
   let masked = maskOwnInput(message, source);
-  for (const earlier of message.earlier ?? []) if (earlier.text !== message.text) masked = maskRepeats(masked, earlier);
+  for (const earlier of message.earlier ?? []) if (earlier.text !== message.text) masked = maskRepeats(masked, earlier, source);
   return masked;
 }
 
@@ -150,7 +144,7 @@ function maskQuoted(text: string, withoutNames: string): string {
 }
 
 /** For a message such as that of `new Error('Could not save: ' + error.message)`, or one that names the same value. */
-function maskRepeats(text: string, earlier: ErrorMessage): string {
+function maskRepeats(text: string, earlier: ErrorMessage, source: SourceText): string {
   const masked = text.includes(earlier.text) ? text.replaceAll(earlier.text, () => maskOwnInput(earlier, source)) : text;
   // Searching the source takes longer than searching the text, so that comes last.
   const values = valuesIn(earlier.text, maskOwnInput(earlier, emptySource));

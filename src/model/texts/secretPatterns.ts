@@ -136,8 +136,9 @@ const written: Record<PatternName, RegExp> = {
   leadingStatement: /^(?:select|insert|update|delete|with|replace|call)\b[\s\S]* - |(?<=^Failed query: )[\s\S]*/i,
   /** The groups: the quote, and what it encloses. */
   quotedWord: /(?<![\w"'`])(["'`])([^"'`\n]{0,300})\1(?![\w"'`])/g,
-  /** How Node.js names a parameter of its own functions. */
-  parameterName: /\bThe (?:"[\w.[\]]{1,60}"(?= argument| property)|(?:argument|property|value of) ["'][\w.[\]]{1,60}["'](?= is | must ))/g,
+  /** How Node.js names a parameter of its own functions, a module or an export. */
+  parameterName:
+    /\bThe (?:"[\w.[\]]{1,60}"(?= argument| property)|(?:argument|property|value of) ["'][\w.[\]]{1,60}["'](?= is | must ))|\b(?:module|package|export named|subpath) '[^'\s]{1,300}'/g,
   plainName: /^[A-Za-z_$#.-]{1,40}$/,
   filePath: /^(?:\.{0,2}\/|file:|node:|[A-Za-z]:\\)[^+=]*$/,
   /** Input that V8 or Node.js puts into a message without quotes. */

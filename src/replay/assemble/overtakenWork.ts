@@ -26,12 +26,28 @@ export function findOvertaken({ replay: { state: thread } }: ThreadPart): readon
     if (subscription === 0) continue;
     const members = aggregate?.members.slice(0, maxDerivations) ?? membersFrom(thread, promise, subscription);
     for (const member of members.filter((each) => settleEvent[each] < 0 || settleEvent[each] > event)) {
+      if (aggregate === undefined && isResolvedWith(thread, member, promise)) continue;
       const work = callBehind(thread, member);
       const rows = work < 0 ? others : calls;
       if (rows.length < maxRows) rows.push({ work, creator: creator[promise], subscribedNs: createdNs[subscription], settleEvent: event });
     }
   }
   return calls.concat(others);
+}
+
+/**
+ * Whether the reactions to `promise` have settled `member`. An async function without probes that returns a new promise looks like an
+ * executor that subscribes to work, because its caller awaits it next.
+ */
+function isResolvedWith({ promises, tasks, events }: ThreadTasks, member: number, promise: number): boolean {
+  let settled = member;
+  for (let step = 0; step < maxDerivations && promises.settleEvent[settled] >= 0; step++) {
+    const reaction = events.task[promises.settleEvent[settled]];
+    if (tasks.kind[reaction] !== taskCode.promise) return false;
+    settled = promises.parent[tasks.promise[reaction]];
+    if (settled === promise) return true;
+  }
+  return false;
 }
 
 /** The next promise that the creator of this one has derived from another one; 0 if there is none. */

@@ -2,7 +2,15 @@
 
 import { atob } from 'node:buffer';
 import { attempt } from '../../model/attempt.ts';
-import { type Author, type ErrorMessage, isOfPlatform, maskErrorMessage, mayQuoteInput } from '../../model/texts/errorMessages.ts';
+import {
+  type Author,
+  type ErrorMessage,
+  isOfPlatform,
+  maskErrorMessage,
+  maskQuotedInput,
+  mayQuoteInput,
+  type SourceText,
+} from '../../model/texts/errorMessages.ts';
 import { isProxy } from './intrinsics.ts';
 import { util } from './nodeUtil.ts';
 import { dataProperty, isObject } from './properties.ts';
@@ -28,6 +36,12 @@ const domProperties = captureDomProperties();
 /** The last messages with input, the newest first. Programs copy that input into errors of their own. */
 let recentMessages: readonly ErrorMessage[] = [];
 let runsTests = false;
+let source: SourceText | undefined;
+
+/** From now on, the quoted words of this source stay readable in this thread. */
+export function keepWordsOf(programSource: SourceText): void {
+  source = programSource;
+}
 
 /** From now on, the messages of assertions keep their values in this thread. */
 export function keepAssertedValues(): void {
@@ -57,7 +71,12 @@ function describeSingle(error: unknown): string {
 }
 
 export function maskedTextOf(message: ErrorMessage): string {
-  return maskErrorMessage(message).slice(0, maxTextLength);
+  return maskErrorMessage(message, source).slice(0, maxTextLength);
+}
+
+/** For the message that a test runner has read from an error. It can have any length, and still has its secrets. */
+export function withoutQuotedInput(error: unknown, text: string): string {
+  return maskQuotedInput({ ...readMessages(error)[0]!, text }, source);
 }
 
 /** The error, followed by its causes or by the errors that it contains. */

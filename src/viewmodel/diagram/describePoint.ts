@@ -1,6 +1,8 @@
 // Describes a point of a diagram: what happened, what became of it, and the states at its cut.
 
+import { pointOfEvent } from '../../analysis/blocks/blocks.ts';
 import { nearestUserCode } from '../../analysis/blocks/nearestUserCode.ts';
+import { isTimerBlock, localCauses } from '../../analysis/causes/localCauses.ts';
 import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import { endingCallsOf } from '../../analysis/endedByParents.ts';
 import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
@@ -12,6 +14,7 @@ import { edgesOf } from '../../layout/diagram/drawnClocks.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { boundOf, hasRealTimes } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -21,6 +24,7 @@ import { t, translateText } from '../../text/translate.ts';
 import { sourceOfReceive } from '../detail/describeMessage.ts';
 import { variableMessages } from './variableMessages.ts';
 
+const maxCauses = 64;
 const maxFields = 8;
 const maxListed = 4;
 const maxMilestones = 40;
@@ -36,7 +40,7 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
   const before = statusesAt(graph, cut.with(node[point], point - 1))[node[point]];
   const after =
     kind[point] === pointCode.receive
-      ? statusesAt(graph, cut.with(node[point], lastEffect(graph, point)))[node[point]]
+      ? statusesAt(graph, cut.with(node[point], lastEffect(trace, graph, point)))[node[point]]
       : statuses[node[point]];
   const event = events[point];
   const isOfThread = ['down', 'up', 'start', 'end', 'exit'].includes(pointKinds[kind[point]]);
@@ -106,14 +110,24 @@ function describeFaults({ simulation }: NodeGraph, point: number): readonly stri
 }
 
 /** The last change of state that follows a receive before its node does anything else; the receive itself if there is none. */
-function lastEffect({ points: { count, node, kind } }: NodeGraph, receive: number): number {
+function lastEffect(trace: Trace, { points: { count, node, kind, event } }: NodeGraph, receive: number): number {
   let last = receive;
   for (let point = receive + 1; point < count; point++) {
     if (node[point] !== node[receive] || kind[point] === pointCode.mark) continue;
-    if (kind[point] !== pointCode.state) break;
+    if (kind[point] !== pointCode.state || hasTimerBetween(trace, event[receive], event[point])) break;
     last = point;
   }
   return last;
+}
+
+/** Whether a timer that fired after the first event has led to the second. */
+function hasTimerBetween(trace: Trace, first: EventIndex, second: EventIndex): boolean {
+  if (first < 0 || second < 0) return false;
+  for (const block of localCauses(trace, pointOfEvent(trace, second), maxCauses)) {
+    if (trace.slices.startNs.at(block) <= trace.events.timeNs.at(first)) return false;
+    if (isTimerBlock(trace, block)) return true;
+  }
+  return false;
 }
 
 function messagesOf({ messages }: NodeGraph, point: number): readonly number[] {

@@ -55,7 +55,7 @@ describe('info and export, without a readable trace', () => {
       'a newer format version',
       () => damaged((bytes) => bytes.writeUInt16LE(9, containerMagic.length)),
       3,
-      /^trace-concurrency: x\.ctrace: format 9; this build reads up to 7; open it with a newer trace-concurrency\n$/,
+      /^trace-concurrency: x\.ctrace: format 9; this build reads up to 8; open it with a newer trace-concurrency\n$/,
     ],
     [
       'too many threads',

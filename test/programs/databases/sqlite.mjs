@@ -38,8 +38,8 @@ async function book(guest) {
   db.prepare("SELECT 'planted column'").get(); // SELECT 1
   const loud = Object.defineProperty({}, 'guest', { enumerable: true, get: () => console.log('getter') ?? 'planted' });
   select.get(loud); // SELECT seats 0
-  printError(() => db.exec('DELETE FROM seats WHERE guest = planted')); // DELETE seats SQLITE_ERROR
-  printError(() => db.prepare('planted'));
+  printError(() => db.exec('DELETE FROM seats WHERE guest = planted' + 1)); // DELETE seats SQLITE_ERROR
+  printError(() => db.prepare('planted' + 1));
   db.close();
   printError(() => select.get({ guest }));
   printError(() => db.exec('COMMIT'));

@@ -290,7 +290,7 @@ describe('a job without a known sender', () => {
   );
 
   it('starts a flow with its later attempts, and says why', () => {
-    const summary = expect.stringContaining('because its sender was not traced');
+    const summary = expect.stringContaining('because no recorded send matches it');
     expect(jsonOf(trace)).toMatchObject([
       { summary, children: [{ outcome: 'succeeded' }] },
       { summary, children: [] },

@@ -105,8 +105,8 @@ describe('readRecordedRun', () => {
 
   it('rejects a folder of a newer format version', () => {
     const run = writeRunFolder([]);
-    writeFileSync(join(run, 'run.json'), JSON.stringify({ ...manifest, version: 8 }));
-    expect(() => readRecordedRun(run)).toThrow(`${run}: format 8; this build reads up to 7`);
+    writeFileSync(join(run, 'run.json'), JSON.stringify({ ...manifest, version: 9 }));
+    expect(() => readRecordedRun(run)).toThrow(`${run}: format 9; this build reads up to 8`);
   });
 
   it('rejects a manifest with an invalid field', () => {

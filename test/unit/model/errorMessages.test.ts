@@ -1,11 +1,11 @@
 // The messages of errors lose the input that Node.js, V8 or a database has quoted, and personal data.
 
 import { expect, it } from 'vitest';
-import { keepWordsOf, maskErrorMessage } from '../../../src/model/texts/errorMessages.ts';
+import { maskErrorMessage as maskWithSource } from '../../../src/model/texts/errorMessages.ts';
 import { maskMessage } from '../../../src/model/texts/secrets.ts';
 
 const spells = (word) => ['nmae', 'form', 'total', 'users'].includes(word);
-keepWordsOf({ spells, userSpells: spells });
+const maskErrorMessage = (message) => maskWithSource(message, { spells, userSpells: spells });
 const maskDatabaseMessage = (text) => maskErrorMessage({ text, author: 'database' });
 
 it.each([
@@ -63,7 +63,8 @@ it.each([
 
 it.each([
   [`Cannot read properties of null (reading 'total')`, 'platform'],
-  [`Cannot find module '/app/missing.js'`, 'platform'],
+  [`Cannot find package '@scope/pg8' imported from /app/main.js`, 'platform'],
+  [`Invalid package config '/app/package.json'`, 'platform'],
   ['"undefined" is not valid JSON', 'platform'],
   ['The "path" argument must be of type string. Received undefined', 'platform'],
   ['order "ada" not found', 'program'],

@@ -1,8 +1,10 @@
 // The critical path and the causes of outgoing HTTP calls.
 
 import { expect, it } from 'vitest';
+import { retriesOf } from '../../../src/analysis/calls/retries.ts';
 import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
 import { withoutPauses } from '../../../src/analysis/pausable.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { linkSecretVariable } from '../../../src/model/contract/launch.ts';
@@ -44,4 +46,26 @@ it('the causes of a response lead through a proxy into the server', async () => 
       expect.stringMatching(/^GET \/[de] reached /),
     ]);
   }
+});
+
+it('calls that a queue repeats are retries, and the last failures of one route are one finding', async () => {
+  const source = `import { createServer } from 'node:net';
+const seen = new Set();
+const statusOf = (path) => (path === '/items/1' || path === '/items/2' || !seen.has(path) ? 500 : 200);
+const server = createServer((socket) => socket.once('data', (head) => {
+  const path = String(head).split(' ')[1];
+  socket.end('HTTP/1.1 ' + statusOf(path) + ' X\\r\\nconnection: close\\r\\ncontent-length: 0\\r\\n\\r\\n');
+  seen.add(path);
+}));
+await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+const urls = [1, 2, 3, 4].map((id) => 'http://127.0.0.1:' + server.address().port + '/items/' + id);
+for (const url of urls) await fetch(url);
+await import('node:fs/promises').then(({ stat }) => stat('.'));
+await fetch(urls[0]);
+for (const url of urls.slice(1)) await fetch(url);
+server.close();`;
+  const trace = await traceOfRun({ files: { 'queued.mjs': source }, args: ['queued.mjs'] });
+  expect(Array.from(retriesOf(trace).byCall.values(), ({ attempt }) => attempt)).toEqual([2, 2, 2, 2]);
+  const findings = collectFindings(trace).filter(({ rule }) => rule === 'request-failed');
+  expect(findings.map(({ count, location, related }) => [count, location.line, related[0].location.line])).toEqual([[2, 13, 14]]);
 });

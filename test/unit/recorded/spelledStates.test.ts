@@ -3,12 +3,15 @@
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
 import { findLikelyValues } from '../../../src/analysis/nodes/likelyValues.ts';
+import { pointCode } from '../../../src/analysis/nodes/nodeGraph.ts';
 import { reportRun } from '../../../src/cli/summary/runReport.ts';
 import { parseOptions } from '../../../src/host/options/parseOptions.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { optionsFor } from '../../../src/model/trace/likelyValues.ts';
+import { describePoint } from '../../../src/viewmodel/diagram/describePoint.ts';
 import { stateNotesOf } from '../../../src/viewmodel/diagram/stateNotes.ts';
 import { bandsOf } from '../../e2e/support/bands.ts';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
@@ -43,4 +46,22 @@ it('the report leads to the numbers in text messages', async () => {
   const report = new PassThrough({ encoding: 'utf8' });
   reportRun({ trace, stillRunning: [], failure: null }, null, false, report as never, parseOptions(['ring.cjs'], {}, true));
   expect(report.read()).toMatch(/Values +trace-concurrency run --message-fields .?number1,number2.?\s/);
+});
+
+it('a receive changes the state that its handler sets, and not the one that a timer sets later', async () => {
+  const source = `const { isMainThread, parentPort, Worker } = require('node:worker_threads');
+let state = 'WANTED';
+if (isMainThread) {
+  const worker = new Worker(__filename).once('message', () => worker.postMessage({ type: 'REPLY' }));
+} else {
+  parentPort.postMessage({ type: 'REQUEST' });
+  parentPort.once('message', () => {
+    state = 'HELD';
+    setTimeout(() => { state = 'RELEASED'; }, 50);
+  });
+}`;
+  const trace = await traceOfRun({ files: { 'lock.cjs': source }, args: ['--node-state', 'state', 'lock.cjs'] });
+  const arrangement = arrangeTrace(trace, defaultDiagramOptions);
+  const receive = arrangement.graph.points.kind.lastIndexOf(pointCode.receive);
+  expect(describePoint(new TraceIndex(trace), arrangement, [receive]).sentences).toContain('Its state changed: state WANTED → HELD.');
 });

@@ -3,12 +3,13 @@
 import { activityCode, spanCode } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOfMessage, exchangeOf } from '../../activities/httpExchanges.ts';
 import { startsOf } from '../../attribution/startedSpans.ts';
 import { callerOf, outgoingCallsOf } from '../../calls/outgoingCalls.ts';
 import { retriesOf } from '../../calls/retries.ts';
-import { type Evidence, findingId } from '../../findings/finding.ts';
+import { type Evidence, type Finding, findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { groupAlike, withoutIds } from './groupAlike.ts';
 
@@ -24,9 +25,13 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
 
   const retried = new Set(Array.from(retriesOf(trace).byCall.values(), (retry) => retry.failed));
   const lastAttempts = unaccounted.filter((call) => !retried.has(call));
-  const byLine = Map.groupBy(lastAttempts, (call) => findingId('callFailed', callerOf(trace, call).location, ''));
   const kindOf = (call: SpanIndex): string => `${spans.status[call]} ${withoutIds(strings[spans.name[call]])}`;
-  const groups = [...byLine.values()].flatMap((ofLine) => groupAlike(ofLine, kindOf));
+  const lineOf = (call: SpanIndex): string => findingId('callFailed', callerOf(trace, call).location, '');
+  const withLine = lastAttempts.filter((call) => callerOf(trace, call).location !== null);
+  // A queue starts the calls to one route from several lines. They have one cause, so they count for the line that has most of them.
+  const kinds = Array.from(Map.groupBy(withLine, kindOf).values(), (alike) => mostFrequentFirst(alike, lineOf));
+  const byLine = Map.groupBy(kinds, ([first]) => lineOf(first));
+  const groups = [...byLine.values()].flatMap((ofLine) => groupAlike(ofLine.flat(), kindOf));
   return groups.flatMap(({ key, items: alike, isRest }): Found[] => {
     const [first] = alike;
     const { location } = callerOf(trace, first);
@@ -37,8 +42,21 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
     const id = findingId('callFailed', location, key);
     const message = describeCalls(name, status, alike.length, isRest);
     const evidence = alike.map((index): Evidence => ({ kind: 'span', index }));
-    return [{ id, severity: 'warning', name, location, count: alike.length, message, related: [], evidence }];
+    return [
+      { id, severity: 'warning', name, location, count: alike.length, message, related: otherLines(trace, alike, location), evidence },
+    ];
   });
+}
+
+function mostFrequentFirst(calls: readonly SpanIndex[], keyOf: (call: SpanIndex) => string): readonly SpanIndex[] {
+  return [...Map.groupBy(calls, keyOf).values()].sort((a, b) => b.length - a.length).flat();
+}
+
+function otherLines(trace: Trace, calls: readonly SpanIndex[], first: SourceLocation): Finding['related'] {
+  const locations = calls.flatMap((call) => callerOf(trace, call).location ?? []);
+  const byLine = new Map(locations.map((location) => [`${location.file}:${location.line}`, location]));
+  byLine.delete(`${first.file}:${first.line}`);
+  return Array.from(byLine.values(), (location) => ({ location, message: translatableText('Further such calls start here') }));
 }
 
 function describeCalls(name: string, status: string, count: number, isRest: boolean): TranslatableText {

@@ -4,7 +4,7 @@ import { activityCode, spanCode } from '../../../model/codes.ts';
 import { droppedErrorsNote } from '../../../model/kinds/errorSteps.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { type SourceLocation, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { spanKinds } from '../../../model/vocabulary.ts';
 import { causesOfError, deedsOfError, pathOfError } from '../../errors/errorPath.ts';
@@ -16,7 +16,7 @@ import { countOf, describeOutcome, describeRest, nameOf, resultOf } from './desc
 import { findFailedCalls } from './failedCalls.ts';
 import { type Failure, findFailures } from './failures.ts';
 import { type Alike, groupAlike, withoutIds } from './groupAlike.ts';
-import { handlerOf, otherFailuresOf } from './unknownError.ts';
+import { handlerOf, otherFailuresOf, senderOfStatus } from './unknownError.ts';
 
 export const requestFailed: Rule = {
   name: 'request-failed',
@@ -43,13 +43,17 @@ export const requestFailed: Rule = {
 
 type Callers = ReadonlyMap<SpanIndex, readonly Failure[]>;
 
-function howToFindError({ header, spans }: Trace, span: SpanIndex): TranslatableText {
+function howToFindError(trace: Trace, span: SpanIndex): TranslatableText {
+  const { header, spans } = trace;
+  const sender = sourceLocation(trace, senderOfStatus(trace, span));
+  if (sender !== null)
+    return translatableText('Your code sends this status itself, at {0}. Check the condition that leads there.', shortLocation(sender));
   if (header.gaps.some((gap) => gap.startsWith(droppedErrorsNote)))
     return translatableText('This run threw too many errors to record them all. Record it again with fewer requests.');
   if (spans.kind[span] !== spanCode.request)
     return translatableText('Check where the handler reports a failure without throwing an error.');
   return translatableText(
-    'Add an error handler to the server, so that the next run records the error. If your code sets this status itself, check its condition.',
+    'If your code sets this status itself, check its condition. Otherwise add an error handler to the server, so that the next run records the error.',
   );
 }
 

@@ -1,6 +1,7 @@
 // Finds the places to look at for a request that has failed without a known error.
 
 import { activityCode } from '../../../model/codes.ts';
+import type { Observation } from '../../../model/facts/observations.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../../model/trace/sourceLocation.ts';
@@ -13,8 +14,9 @@ import { commandsOf } from '../../attribution/commandFacts.ts';
 import { tasksOfActivity } from '../../attribution/owners.ts';
 import { startsOf } from '../../attribution/startedSpans.ts';
 import { errorTextWithTable } from '../../errors/errorPath.ts';
-import { errorsOfActivity } from '../../errors/recordedErrors.ts';
+import { errorsOfActivity, requestArrivedAt } from '../../errors/recordedErrors.ts';
 import { type Finding, relatedAt } from '../../findings/finding.ts';
+import { observationsOf } from '../../observations.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 
 const maxOfEachKind = 3;
@@ -36,6 +38,13 @@ export function handlerOf(trace: Trace, request: SpanIndex): SourceIndex {
     return caller < 0 || isMiddleware(caller);
   };
   return tasks.source[[...calls].findLast(isCalledByFramework) ?? -1] ?? 0;
+}
+
+/** The line of the user's code that has sent the status of a failed request; 0 if a framework has, or that is unknown. */
+export function senderOfStatus(trace: Trace, request: SpanIndex): SourceIndex {
+  const isOfRequest = ({ task, requestNs, isArrivalExact }: Observation<'failureSent'>): boolean =>
+    requestArrivedAt(trace, trace.tasks.thread[task], requestNs, isArrivalExact) === request;
+  return observationsOf(trace, 'failureSent').find(isOfRequest)?.source ?? 0;
 }
 
 /** Its last failed commands and handled errors. None of them is known to be the cause. */

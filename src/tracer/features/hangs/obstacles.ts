@@ -2,12 +2,13 @@
 
 import { Budget } from '../../base/budget.ts';
 import type { Part } from '../../base/guard.ts';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { countLackingLine, refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Moment, Resource, Watch } from '../../resources/resource.ts';
 import type { ObstacleState } from '../../resources/states.ts';
 import type { UserFrames } from '../../resources/userStacks.ts';
-import type { Tracer } from '../../sources/feature.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
 import { Connection } from '../requests/connection.ts';
 
 export type ReadObstacle = (subject: object, obstacle: Obstacle) => ObstacleState;
@@ -19,6 +20,23 @@ let spareHolds = 20;
 let lastId = 0;
 /** For subjects that are not followed yet, such as those from before a closer look. */
 const admission = new Budget(300, 50e6);
+
+/** By response: the id of its obstacle, once the client has left. */
+const abandoned = new SafeWeakMap<object, number>();
+
+/** A handler that responds after its client has left was slow, and not stuck. */
+export const lateResponses: Feature = {
+  name: 'obstacles',
+  level: 'watch',
+  start: ({ recorder }) => ({
+    responding(response) {
+      const obstacle = abandoned.get(response);
+      if (obstacle === undefined) return;
+      abandoned.delete(response);
+      recorder.observe('obstacleCleared', 0, { obstacle, isAbandoned: false });
+    },
+  }),
+};
 
 export class Obstacle implements Watch {
   readonly part: Part = 'obstacles';
@@ -59,6 +77,7 @@ export class Obstacle implements Watch {
   #change(state: ObstacleState, subject: object, line: number | Frame): void {
     const { recorder, stacks } = this.#tracer;
     if (this.#state !== 'none') recorder.observe('obstacleCleared', 0, { obstacle: this.#id, isAbandoned: state === 'abandoned' }, true);
+    if (this.#state === 'unansweredRequest' && state === 'abandoned') abandoned.set(subject, this.#id);
     this.#state = state;
     this.hasProgressed = false;
     if (this.#held !== undefined) spareHolds++;

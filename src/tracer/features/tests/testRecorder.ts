@@ -1,12 +1,11 @@
 // Records the start and the end of tests as activities.
 
 import { titleSeparator } from '../../../model/testRunners.ts';
-import { maskQuotedInput } from '../../../model/texts/errorMessages.ts';
 import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
-import { keepAssertedValues, readMessages } from '../../base/describeError.ts';
+import { keepAssertedValues, withoutQuotedInput } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
 import type { Loading } from '../../loading/installLoading.ts';
@@ -146,7 +145,8 @@ export class TestRecorder {
     const { message, stack, frames, place: given }: ReportedError = typeof error === 'string' ? { message: error } : Object(error);
     const place = given ?? this.#placeOf(frames === undefined ? { message, stack } : { message: '', stack: frames }, this.#recordsMessages);
     return {
-      detail: this.#recordsMessages && typeof message === 'string' ? failureText(withoutInput(error, message), error as Compared) : '',
+      detail:
+        this.#recordsMessages && typeof message === 'string' ? failureText(withoutQuotedInput(error, message), error as Compared) : '',
       site: this.#siteOf(place),
     };
   }
@@ -160,9 +160,4 @@ export class TestRecorder {
 
 function nameOf(titles: readonly string[]): string {
   return maskSecrets(titles.join(titleSeparator));
-}
-
-/** A diff can be longer than the part of a message that is read otherwise. */
-function withoutInput(error: unknown, text: string): string {
-  return maskQuotedInput({ ...readMessages(error)[0]!, text });
 }

@@ -3,7 +3,7 @@
 import { dirname } from 'node:path';
 import { attempt } from '../../../../model/attempt.ts';
 import { factProbes } from '../../../../model/source/factProbes.ts';
-import { keepWordsOf } from '../../../../model/texts/errorMessages.ts';
+import { keepWordsOf } from '../../../base/describeError.ts';
 import { guarded } from '../../../base/guard.ts';
 import { Module } from '../../../base/nodeModules.ts';
 import { shared, type Tracer } from '../../../sources/feature.ts';
