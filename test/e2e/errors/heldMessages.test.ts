@@ -32,6 +32,7 @@ it.each([['full'], ['watch']])('of concurrent requests, only the failed one has 
     server.close();`;
   const { trace } = await recordSource('server.mjs', source, ['--level', level]);
   expect(textsIn(trace).toSorted()).toEqual([...Array(5).fill('Error'), 'Error: about 500', 'Error: reason 500']);
+  expect(loadTrace(trace).trace.observations.filter(({ kind }) => kind === 'failureSent')).toHaveLength(level === 'full' ? 1 : 0);
   expect(readFileSync(trace, 'latin1').match(/(?:about|reason) (?:\d{3}|the)/g)).toEqual(['about 500', 'reason 500']);
 });
 

@@ -84,6 +84,8 @@ const inOtherTests = {
   'e2e/installation/library.test.ts': ['childOfOtherRun'],
   'e2e/races/databaseRaces.test.ts': ['commandsOmitted'],
   'e2e/errors/recordedErrors.test.ts': ['error', 'errorStep'],
+  'e2e/errors/heldMessages.test.ts': ['errorMessage', 'disposalFailed', 'failureSent'],
+  'e2e/cli/pipedOutput.test.ts': ['linePiped', 'outputTags'],
   'e2e/errors/inProgressAtError.test.ts': ['moduleRead'],
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],

@@ -8,11 +8,14 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { translateText } from '../../../src/text/translate.ts';
 import { traceOfRun } from '../../support/storedRuns.ts';
 
-const sdk = `async function delay(ms) { return new Promise((resolve) => setTimeout(resolve, ms)); }
+const sdk = `import { createServer } from 'node:http';
+const model = createServer((_, response) => setTimeout(() => response.end(), 150)).listen(0, '127.0.0.1').unref();
+model.on('connection', (socket) => socket.unref());
+async function delay(ms) { return new Promise((resolve) => setTimeout(resolve, ms)); }
 export async function respondLater(response, ms) {
   await null;
   await delay(ms);
-  await new Promise((resolve) => setTimeout(resolve, 150));
+  await fetch('http://127.0.0.1:' + model.address().port);
   response.end();
 }`;
 
@@ -35,7 +38,7 @@ const awaitResponse = `(await once(request, 'response'))[0].resume();`;
 
 it('a delay within a package is no timeout', async () => {
   const trace = await traceOfServer('respondLater(response, 200);', awaitResponse);
-  expect(activitiesOf(trace)[0]).toHaveLength(1);
+  expect(activitiesOf(trace)[0]).toHaveLength(2);
   expect(giveUpMarksOf(trace).all).toEqual([]);
 });
 
