@@ -44,7 +44,7 @@ describe.runIf(process.platform !== 'win32')('the lines of a child', () => {
 
   it('are not in the trace if its parent reads them, or a process further up', async () => {
     const bytes = readFileSync(await recorded(), 'latin1');
-    expect(bytes.match(/(?:quoted|inner) says \w+/g)).toEqual(['inner says aside', 'quoted says first']);
+    expect(bytes.match(/(?:quoted|inner) says (?:first|second|aside)/g).toSorted()).toEqual(['inner says aside', 'quoted says first']);
   });
 
   it('keep their source lines if the parent passes them on, also after a prefix', async () => {

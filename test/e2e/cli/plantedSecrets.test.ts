@@ -78,7 +78,7 @@ const program = `
   console.log('child', String(spawnSync('/bin/sh', ['-c', 'echo $CHILD_TOKEN'], { env }).stdout));
   execFileSync(process.execPath, ['tool.mjs']);
   function raise(text) { throw new Error(text); }
-  try { raise('Incorrect API key provided: ' + ${computed('handled')}); } catch {}
+  try { throw new EvalError('Incorrect API key provided: ' + ${computed('handled')}); } catch {}
   const quoting = [${quoting.map((code) => `() => ${code}`).join(', ')}];
   const server = http.createServer((request, response) => {
     while (quoting.length > 0) try { quoting.pop()(); } catch {}
@@ -180,7 +180,8 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     const unmask = (text: string): string =>
       text.replace('*** *** ***', shapes).replace('/reset/***', paths[0]!).replace('/users/***', paths[1]!);
     // An older tracer wrote the message into each description of an error, whether or not the program handled it.
-    const messageOf = (className) => (className === 'Error' ? `Incorrect API key provided: ${secrets.handled}` : secrets.json);
+    const messageOf = (className) =>
+      className === 'EvalError' ? `Incorrect API key provided: ${secrets.handled}` : `"${secrets.json}" is not valid JSON`;
     const maskError = ([id, depth, className, code = 0, _text, ...rest]) => [id, depth, className, code, messageOf(className), ...rest];
     const rewriter = { mask: unmask, maskValue: <Fields>(fields: Fields) => fields, maskError };
     const older = threads.map((thread) => ({

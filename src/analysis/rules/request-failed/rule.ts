@@ -45,11 +45,11 @@ type Callers = ReadonlyMap<SpanIndex, readonly Failure[]>;
 
 function howToFindError(trace: Trace, span: SpanIndex): TranslatableText {
   const { header, spans } = trace;
+  if (header.gaps.some((gap) => gap.startsWith(droppedErrorsNote)))
+    return translatableText('This run threw too many errors to record them all. Record it again with fewer requests.');
   const sender = sourceLocation(trace, senderOfStatus(trace, span));
   if (sender !== null)
     return translatableText('Your code sends this status itself, at {0}. Check the condition that leads there.', shortLocation(sender));
-  if (header.gaps.some((gap) => gap.startsWith(droppedErrorsNote)))
-    return translatableText('This run threw too many errors to record them all. Record it again with fewer requests.');
   if (spans.kind[span] !== spanCode.request)
     return translatableText('Check where the handler reports a failure without throwing an error.');
   return translatableText(
