@@ -6,6 +6,7 @@
 import { runtimeGlobal } from '../model/contract/launch.ts';
 import { entryOf } from '../model/entryOf.ts';
 import { closest } from './paths.ts';
+import { isUsing } from './resources.ts';
 import { is, isFunction, type Node, type NodeOf } from './syntax.ts';
 import { childOf, childrenOf, type IndexedPath, type TreeIndex } from './treeIndex.ts';
 import type { Scope, Walk } from './walk.ts';
@@ -16,16 +17,16 @@ const functionsByTree = new WeakMap<TreeIndex, ReadonlySet<Node | undefined>>();
 
 export function canCancelReturn(node: Node, tree: TreeIndex): boolean {
   const find = (): ReadonlySet<Node | undefined> =>
-    new Set([...tree.all('TryStatement')].filter(canCancel).map(({ owner }) => owner?.node));
+    new Set(tree.all('TryStatement', 'VariableDeclaration').filter(canCancel).map(({ owner }) => owner?.node));
   return entryOf(functionsByTree, tree, find).has(node);
 }
 
-/** Its `finally` block can jump, or throw to another `try` of the same function. */
+/** A `finally` block can jump. It can also throw to another `try` of the same function, and so can a disposal. */
 function canCancel(path: IndexedPath): boolean {
   const { finalizer } = path.node as NodeOf<'TryStatement'>;
-  if (!finalizer) return false;
+  if (!finalizer && !isUsing(path.node)) return false;
   const outer = closest(path.parent, (each) => isFunction(each) || is(each, 'TryStatement'));
-  return is(outer?.node, 'TryStatement') || hasJump(childOf(path, finalizer));
+  return is(outer?.node, 'TryStatement') || (!!finalizer && hasJump(childOf(path, finalizer)));
 }
 
 function hasJump(path: IndexedPath): boolean {

@@ -7,7 +7,8 @@
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { debugProbe, debugSyntax as probes, withoutStop } from '../model/source/probeSyntax.ts';
 import { someChild } from './children.ts';
-import { beginCleanup, hasAwaitUsing, hasUsing } from './cleanups.ts';
+import { beginCleanup } from './cleanups.ts';
+import { hasAwaitUsing, hasUsing } from './resources.ts';
 import type { FunctionNode } from './syntax.ts';
 import { is, isFunction, type Node, type NodeOf } from './syntax.ts';
 import type { Scope, Walk } from './walk.ts';

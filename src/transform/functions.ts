@@ -8,7 +8,7 @@ import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import { namesSecretValue } from '../model/texts/secretNames.ts';
 import { canCancelReturn, resultVariable } from './canceledReturns.ts';
 import { forEachChild } from './children.ts';
-import { hasAwaitUsing } from './cleanups.ts';
+import { hasAwaitUsing } from './resources.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { boundNames, canBeBlock } from './declarations.ts';
 import { errorVariable, leavingProbe } from './errors/errorProbes.ts';

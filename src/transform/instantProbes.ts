@@ -8,6 +8,7 @@
 // Less time passes between the two probes than a clock reading takes, so the second one reuses the reading of the first.
 
 import { isKnownCall } from './knownFunctions.ts';
+import { isUsing } from './resources.ts';
 import { is, type Node, type NodeOf } from './syntax.ts';
 
 interface Analysis {
@@ -33,7 +34,7 @@ export function findInstantProbes(body: Node, node: Node, knownFunctions: Readon
 
 function analyzeStatements(statements: readonly Node[], isInstantAfter: boolean, analysis: Analysis): boolean {
   // Disposal runs user code at the end of the block.
-  if (statements.some((statement) => is(statement, 'VariableDeclaration') && statement.kind.includes('using'))) return false;
+  if (statements.some(isUsing)) return false;
   let isInstant = isInstantAfter;
   for (let index = statements.length - 1; index >= 0; index--) isInstant = analyzeStatement(statements[index]!, isInstant, analysis);
   return isInstant;
@@ -67,6 +68,7 @@ function analyzeVariables({ declarations }: NodeOf<'VariableDeclaration'>, isIns
 
 /** A loop counts as instant only if every iteration has a probe, because the number of iterations is unknown. */
 function analyzeLoop(loop: NodeOf<'WhileStatement' | 'ForStatement'>, isInstantAfter: boolean, analysis: Analysis): boolean {
+  if (is(loop, 'ForStatement') && isUsing(loop.init)) return false;
   const analyzeIteration = (isInstantAfterIteration: boolean): boolean => {
     const isInstantAtContinue =
       is(loop, 'ForStatement') && loop.update ? analyzeExpression(loop.update, isInstantAfterIteration, analysis) : isInstantAfterIteration;

@@ -4,6 +4,8 @@ import { type ParserOptions, parse as parseWithBabel } from '@babel/parser';
 import type { SourceFormat } from '../model/source/edits.ts';
 import type { NodeOf } from './syntax.ts';
 
+const proposals = ['decoratorAutoAccessors', 'sourcePhaseImports', 'deferredImportEvaluation'] as const;
+
 /** The tree has nodes for parentheses, and offsets but no lines. @throws SyntaxError if the source does not parse */
 export function parse(source: string, fileName: string, format: SourceFormat): NodeOf<'Program'> {
   const typescript = /\.[cm]?tsx?$/.test(fileName);
@@ -16,7 +18,7 @@ export function parse(source: string, fileName: string, format: SourceFormat): N
   let failure: unknown;
   for (const kind of decorators) {
     try {
-      const file = parseWithBabel(source, { ...options(sourceType), plugins: [...dialect, kind, 'decoratorAutoAccessors'] });
+      const file = parseWithBabel(source, { ...options(sourceType), plugins: [...dialect, kind, ...proposals] });
       return file.program as unknown as NodeOf<'Program'>;
     } catch (error) {
       failure ??= error;

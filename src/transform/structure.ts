@@ -1,6 +1,7 @@
 // Visitors of classes, properties, identifiers and blocks: they maintain names and scopes for the other visitors.
 
-import { hasAwaitUsing, hasUsing, resumeAfter } from './cleanups.ts';
+import { resumeAfter } from './cleanups.ts';
+import { hasAwaitUsing, hasUsing } from './resources.ts';
 import { nameOfNode } from './names.ts';
 import { is, isErased, isFunction, type Node, type NodeOf } from './syntax.ts';
 import { collectMergedDeclarations } from './typescript/namespaces.ts';
@@ -9,7 +10,7 @@ import { classScope, type Scope, type Walk } from './walk.ts';
 
 export function visitStatements(node: NodeOf<'BlockStatement' | 'Program'>, parent: Node, scope: Scope, walk: Walk): void {
   if (walk.desugar) collectMergedDeclarations(node.body, walk.mergedDeclarations);
-  // The body of a function is wrapped by `visitFunction`, and nothing runs after the end of a module.
+  // The body of a function is wrapped by `visitFunction`, and a module resumes in a resource of its own: see disposals.ts.
   const isInnerBlock = scope.task !== null && is(node, 'BlockStatement') && !isFunction(parent);
   const isProbed = isInnerBlock && (walk.isDebugged && scope.isAsyncFunction ? hasUsing(node) : hasAwaitUsing(node));
   if (isProbed) resumeAfter(node, scope, walk, () => walk.visitChildren(node, scope));

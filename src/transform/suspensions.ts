@@ -3,7 +3,8 @@
 import { addAwaitedEvent } from './awaitedEvents.ts';
 import { callbackApiName } from './awaits/callbackApis.ts';
 import { keepResult } from './canceledReturns.ts';
-import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
+import { beginCleanup, resumeAfter } from './cleanups.ts';
+import { visitLoopBody } from './disposals.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { endCatchClause, probeCatchClause } from './errors/errorProbes.ts';
 import { exitBlockOf } from './exitBlocks.ts';
@@ -101,10 +102,12 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
  * The outer `finally` also handles `break` and `continue` to an outer label.
  */
 export function visitForOf(node: NodeOf<'ForOfStatement'>, parent: Node, scope: Scope, walk: Walk): void {
-  if (!(node.await || isAwaitUsing(node.left)) || scope.task === null) {
+  if (!node.await || scope.task === null) {
     // For the subject of a loop, V8 quotes even an optional chain, but no part of a conditional.
     if (!walk.isDebugged && walk.lockProbes.has(unwrap(node.right))) walk.edits.insert(node.right.start, '0?0:');
-    return walk.visitChildren(node, scope);
+    walk.visit(node.left, node, scope);
+    walk.visit(node.right, node, scope);
+    return visitLoopBody(node, scope, walk);
   }
   const c = scope.task;
   if (is(parent, 'LabeledStatement')) probeLoop(node, c, scope, walk);
@@ -122,7 +125,7 @@ function probeLoop(node: NodeOf<'ForOfStatement'>, c: string, scope: Scope, walk
   const suspensions = ++scope.suspensions;
   const isBlock = is(node.body, 'BlockStatement');
   edits.insert(node.body.start, `{${resume}try${isBlock ? '' : '{'}`);
-  walk.visit(node.body, node, scope);
+  visitLoopBody(node, scope, walk);
   // If an `await` in the body throws, its resume probe doesn't run.
   const resumed = scope.suspensions === suspensions ? '' : resume;
   edits.insert(node.body.end, `${isBlock ? '' : '}'}finally{${resumed}${probes.statement('f', c, '\0')}}}`, site);
@@ -132,7 +135,7 @@ function probeLoop(node: NodeOf<'ForOfStatement'>, c: string, scope: Scope, walk
 export function visitLabeled(node: NodeOf<'LabeledStatement'>, parent: Node, scope: Scope, walk: Walk): void {
   const loop = unwrapLabels(node);
   const isOutermost = !is(parent, 'LabeledStatement');
-  const isProbed = isOutermost && is(loop, 'ForOfStatement') && (loop.await || isAwaitUsing(loop.left)) && scope.task !== null;
+  const isProbed = isOutermost && is(loop, 'ForOfStatement') && loop.await && scope.task !== null;
   if (isProbed) resumeAfter(node, scope, walk, () => walk.visit(node.body, node, scope));
   else walk.visit(node.body, node, scope);
 }

@@ -188,6 +188,7 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     pauses: optional('the pauses', () => findPauses(bindings, source)) ?? new Set(),
     instantProbes: new Set(),
     lockProbes: new Map(),
+    disposedLocks: new Map(),
     wrappers: new Map(),
     bodyProbes: new Map(),
     onThrow: new Map(),

@@ -2,7 +2,7 @@
 
 import { visitDeclarator, visitIgnoredCall } from './awaits/visitIgnoredCall.ts';
 import { visitCall } from './calls.ts';
-import { visitVariables } from './cleanups.ts';
+import { visitFor, visitVariables } from './disposals.ts';
 import { visitFunction } from './functions.ts';
 import { planHandlerProbe } from './listeners.ts';
 import { visitNew } from './sharedState/contextProbes.ts';
@@ -41,6 +41,7 @@ const visitors: Visitors = {
   ExportNamedDeclaration: visitExport,
   ExpressionStatement: visitExpressionStatement,
   ForOfStatement: visitForOf,
+  ForStatement: visitFor,
   FunctionDeclaration: visitFunction,
   FunctionExpression: visitFunction,
   Identifier: visitIdentifier,

@@ -103,6 +103,8 @@ export interface Walk {
   readonly instantProbes: Set<Node>;
   /** By the node that they surround, the innermost first: see locks/. */
   readonly lockProbes: Map<Node, readonly LockProbe[]>;
+  /** By variable that is declared with `using`: the sites of the locks that its disposal releases. */
+  readonly disposedLocks: Map<Node, number[]>;
   /** By expression: the code around it, the outermost first. See instances/ and values/. */
   readonly wrappers: Map<Node, readonly Wrapper[]>;
   /** By function: the statements at the start and the end of its body, within those of its task. See values/. */

@@ -70,7 +70,9 @@ function release(trace: Trace, row: LockObservation, held: Map<number, LockUse[]
   const holdsOf = (task: TaskIndex): LockUse[] => held.get(task * trace.sources.count + row.source) ?? [];
   const isHolder = (task: TaskIndex): boolean => holdsOf(task).length > 0 && (task === row.task || holdsOf(task)[0].kind !== 'direct');
   const holder = findAncestor(trace, row.task, isHolder);
-  if (holder >= 0) holdsOf(holder).pop()!.releasedNs = row.timeNs;
+  if (holder < 0) return;
+  const ended = holdsOf(holder).splice(trace.sources.facts[row.source].releasesAll ? 0 : -1);
+  for (const hold of ended) hold.releasedNs = row.timeNs;
 }
 
 /** The jobs of one call site start in the order in which they were queued. */

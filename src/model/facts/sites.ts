@@ -33,6 +33,7 @@ export const siteUses = [
   'returned before cleanup', // although the call needs what a `finally` block releases
   'named callback', // the call ignores the results of a function that it gets by name, as `forEach(save)` does
   'awaited callback API', // awaited, although the call seems to report its end by a callback or an event
+  'returned before disposal', // although the call needs a resource that `using` disposes
 ] as const;
 export type SiteUse = (typeof siteUses)[number];
 
@@ -130,6 +131,8 @@ const types = {
   returnsFromExitBlock: 'flag',
   /** Of an async function: it fills or drains a list that other calls share. See transform/buffers.ts. */
   usesBuffer: 'flag',
+  /** Of a `lock`: its release ends all holds that the task has from this site, as the disposal of a `DisposableStack` does. */
+  releasesAll: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -62,5 +62,5 @@ export interface Backlog {
 
 /** Whether the promise of such a site is ignored only by the `try` statement around it. */
 export function isReturnedCall(use: SiteUse | undefined): boolean {
-  return use === 'returned in try' || use === 'returned before cleanup';
+  return use === 'returned in try' || use === 'returned before cleanup' || use === 'returned before disposal';
 }

@@ -2,6 +2,7 @@
 
 import { forEachChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
+import { isAwaitUsing } from '../resources.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 
 export interface Effects {
@@ -39,7 +40,7 @@ function noteOwn(node: Node, effects: Effects): void {
   if (is(node, 'AwaitExpression')) effects.awaits.push(node);
   if (is(node, 'VariableDeclarator')) for (const name of boundNames(node.id)) effects.declared.add(name);
   if (is(node, 'ExpressionStatement') && is(unwrap(node.expression), 'AwaitExpression')) effects.hasCommand = true;
-  if (is(node, 'ForOfStatement') && node.await) effects.hasCommand = true;
+  if ((is(node, 'ForOfStatement') && node.await) || isAwaitUsing(node)) effects.hasCommand = true;
 }
 
 function targetOf(node: Node): Node | null {

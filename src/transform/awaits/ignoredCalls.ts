@@ -5,8 +5,9 @@ import type { SiteUse } from '../../model/facts/sites.ts';
 import { hasWord, startsWithWord } from '../../model/words.ts';
 import { forEachChild } from '../children.ts';
 import { calleeName, methodName } from '../names.ts';
-import { type CallNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
-import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
+import { isUsing, resourceNames } from '../resources.ts';
+import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import { createUses, isHarmless, notedTypes, noteUse, noteVariable, suspectCalls, switchedBy, type Uses } from './bodies.ts';
 import { mappedCall, namedCallback, resultCall, takesPredicate } from './callbacks.ts';
 import { asyncNamesIn, type Body, type Context, type Contexts, contextOf, findContexts, isQuoted, useOf } from './contexts.ts';
@@ -36,6 +37,11 @@ export function findIgnoredCalls(tree: TreeIndex, source: string): ReadonlyMap<N
     if (!is(path.node, 'TryStatement')) noteUse(path, context, uses);
     else if (context.isAsync)
       for (const [call, kind] of returnedFromTry(path.node, uses.held)) if (!isHarmless(call)) special.set(call, kind);
+  });
+  const declarations = source.includes('using') ? tree.all('VariableDeclaration').filter(({ node }) => isUsing(node)) : [];
+  inBodies(declarations, (path, context) => {
+    if (!context.isAsync) return;
+    for (const call of returnedBeforeDisposal(path, tree)) if (!isHarmless(call)) special.set(call, 'returned before disposal');
   });
   inBodies(tree.all('Identifier'), noteVariable);
   for (const { result, root, body } of contexts.values()) {
@@ -93,6 +99,28 @@ function returnedFromTry({ block, handler, finalizer }: NodeOf<'TryStatement'>, 
       return [[call, 'returned before cleanup']];
     return handler ? [[call, 'returned in try']] : [];
   });
+}
+
+/** The calls that are returned while the resources of a `using` declaration exist, and that need them: all if one is a lock. */
+function returnedBeforeDisposal(declaration: IndexedPath<NodeOf<'VariableDeclaration'>>, tree: TreeIndex): readonly CallNode[] {
+  const { node, parent, owner } = declaration;
+  const resources = new Set(resourceNames(node));
+  const unlocks = node.declarations.some(({ init }) => {
+    const value = init && unwrap(init);
+    return is(value, 'AwaitExpression') && isLockRequest(calleeName(value.argument));
+  });
+  return inSubtree(tree.all('ReturnStatement'), parent!).flatMap((path) => {
+    const call = path.node.argument;
+    if (path.owner !== owner || !is(call, 'CallExpression') || call.start < node.end) return [];
+    const { read, awaits } = sideEffectsOf(call);
+    const isMoved = methodName(call.callee) === 'move';
+    return awaits.length === 0 && !isMoved && (unlocks || !read.isDisjointFrom(resources)) ? [call] : [];
+  });
+}
+
+/** A connection from a pool protects only the calls that use it. */
+function isLockRequest(name: string): boolean {
+  return startsWithWord(name, 'acquire') && !hasWord(name, 'pool') && !/(?:conn|client)\w*$/i.test(name);
 }
 
 function isUnlock({ callee, arguments: args }: CallNode, held: ReadonlySet<string>): boolean {

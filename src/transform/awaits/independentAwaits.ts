@@ -10,6 +10,7 @@ import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
 import { closest } from '../paths.ts';
 import type { FunctionNode } from '../syntax.ts';
+import { isAwaitUsing, isUsing } from '../resources.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import { type Effects, sideEffectsOf } from './effects.ts';
@@ -83,7 +84,7 @@ function hasIndependentIterations(loop: NodeOf<'ForOfStatement' | 'ForStatement'
   const [variable, range] = is(loop, 'ForOfStatement') ? [loop.left, loop.right] : [loop.init, loop.test];
   if (!variable || !range || (is(loop, 'ForOfStatement') ? loop.await : !is(loop.update, 'UpdateExpression'))) return false;
   const exits = ['BreakStatement', 'ReturnStatement', 'YieldExpression', 'WhileStatement', 'DoWhileStatement', 'ForStatement'];
-  if (body.hasCommand || exits.some((type) => body.types.has(type))) return false;
+  if (body.hasCommand || isAwaitUsing(variable) || exits.some((type) => body.types.has(type))) return false;
   const local = sideEffectsOf(variable).declared.union(body.declared);
   const carried = body.changed.difference(local);
   return carried.isDisjointFrom(body.read.union(sideEffectsOf(range).read)) && !sideEffectsOf(body.awaits[0]!).read.isDisjointFrom(local);
@@ -126,7 +127,7 @@ function plainEffects(statement: Node, source: string): Effects | null {
     is(statement, 'VariableDeclaration', 'ReturnStatement') ||
     (text.startsWith('console.') && !text.includes('await')) ||
     (isAssignment && text.includes('await'));
-  if (!isPlain || observers.test(text)) return null;
+  if (!isPlain || isUsing(statement) || observers.test(text)) return null;
   const effects = sideEffectsOf(statement);
   if (effects.awaits.length > maxAwaitsPerStatement) return null;
   return effects.types.has('ConditionalExpression') || effects.types.has('LogicalExpression') ? null : effects;

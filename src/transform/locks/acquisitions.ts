@@ -1,14 +1,17 @@
-// Recognizes `await pool.acquire()` and similar calls by the release that belongs to them in the same function.
+// Recognizes `await pool.acquire()` and similar calls by the release or the disposal that belongs to them in the same function.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { isWord, startsWithWord } from '../../model/words.ts';
+import type { FactProbe } from '../../model/source/factProbes.ts';
+import { isWord, namesMutex, startsWithWord } from '../../model/words.ts';
 import { consumerOf } from '../paths.ts';
+import { isDisposeMethod } from '../resources.ts';
+import { type Disposer, disposerOf, findRegistrations } from './disposers.ts';
 import { type CallNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { type Awaited, type FunctionIndex, findVariableUses, type VariableUses } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
-import { addLockSite, describeCall, type LockCall, methodOf } from './lockCall.ts';
+import { addLockSite, cluesOf, describeCall, type LockCall, methodOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 import { pathToRequestedLock, planReceiver } from './receivers.ts';
 
@@ -79,7 +82,7 @@ function planFunction(
   const handles = new Set(index.awaits.map(({ handle }) => handle));
   const mayRelease = (method: string): boolean => releases(method, walk) || discards(method) || handles.has(method);
   const candidates = calls
-    .filter(({ node }) => mayRelease(methodOf(node)))
+    .filter(({ node }) => mayRelease(methodOf(node)) || isDisposeMethod(node.callee))
     .map((path) => ({
       ...describeCall(path.node, walk),
       isNested: (path.owner ?? walk.tree.root) !== index.root,
@@ -87,11 +90,16 @@ function planFunction(
     }));
   let found: VariableUses | undefined;
   const variables = (): VariableUses => (found ??= findVariableUses(index, walk.tree));
+  const registrations = walk.source.includes('DisposableStack') ? findRegistrations(index.root, walk.tree) : [];
   for (const awaited of index.awaits) {
     if (walk.isLibrary(awaited.node) || awaited.call.arguments.some((each) => is(each, 'ArrowFunctionExpression'))) continue;
     const call = describeCall(awaited.call, walk);
     const own = candidates.filter((each) => each.node !== call.node && isRelease(each, call, awaited.handle, walk));
+    const releasing = own.map(({ node }) => node);
+    const disposer = walk.source.includes('using') ? disposerOf(awaited, releasing, registrations, walk.tree) : undefined;
+    const isDisposedLock = disposer !== undefined && (own.some(({ method }) => releases(method, walk)) || takesLock(call, awaited.handle, walk));
     if (usesPool.test(call.method) && (isPool(call) || pools.has(ownerOf(call)))) planUse(call, walk);
+    else if (isDisposedLock) planDisposedLock(call, awaited, own, disposer, walk);
     else if (areReleasesKnown(call, awaited, own, variables, walk) && !(awaited.handle === '' && isHandedOver(call)))
       planAcquisition(call, awaited, own, walk);
     else planLease(call, call.node, awaited.node, walk);
@@ -103,7 +111,7 @@ function isRelease({ node, method, receiver }: Call, acquire: LockCall, handle: 
   // `const leave = await enter(); leave();`
   const isBare = node.arguments.length + acquire.node.arguments.length === 0;
   if (receiver === null && method === handle) return handle !== '' && (isBare || releases(handle, walk) || acquires(acquire.method, walk));
-  if (!releases(method, walk) && !discards(method)) return false;
+  if (!releases(method, walk) && !discards(method) && !isDisposeMethod(node.callee)) return false;
   const textOf = (part: Node | null | undefined): string => (part ? source.slice(unwrap(part).start, unwrap(part).end) : '');
   const argument = textOf(node.arguments[0]);
   if (handle !== '' && (textOf(receiver) === handle || argument === handle)) return true;
@@ -126,17 +134,40 @@ function areReleasesKnown(
   const isPassed = variables().passed.has(handle);
   if (own.some(({ method, receiver }) => receiver === null && method === handle)) return !isPassed;
   if (own.some(({ method }) => releases(method, walk))) return true;
+  if (own.some(({ node }) => isDisposeMethod(node.callee)) && takesLock(call, handle, walk)) return true;
   return mustRelease && !isPassed;
+}
+
+/** Files and timers are disposed too, so only the names show that a disposable result is a lock. */
+function takesLock(call: LockCall, handle: string, walk: Walk): boolean {
+  if (call.method === 'connect') return needsRelease(call);
+  return acquires(call.method, walk) || needsRelease(call) || namesMutex(`${cluesOf(call)} ${handle}`);
+}
+
+/** The disposal releases the lock on every path, so it doesn't matter whether `own` has all earlier releases. */
+function planDisposedLock(call: LockCall, { node, handle }: Awaited, own: readonly Call[], disposer: Disposer, walk: Walk): void {
+  const hasResult = handle !== '' || own.length === 0;
+  const path = pathToRequestedLock(call, hasResult || own.some((release) => release.node.arguments.length > 0), walk);
+  if (path === null) return;
+  const site = addLockSite(call, node, walk, disposer.isStack ? { releasesAll: true } : {});
+  planRequest(call, node, site, path, 'lockGranted', walk);
+  entryOf(walk.disposedLocks, disposer.declarator, () => []).push(site);
+  const early = disposer.isStack ? [] : own.filter(({ isNested, isChained }) => !isNested && !isChained);
+  for (const release of early) planProbe(release.node, 'lockReleased', site, '', walk);
 }
 
 function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {
   const path = pathToRequestedLock(call, handle !== '' || own.some((release) => release.node.arguments.length > 0), walk);
   if (path === null) return;
   const site = addLockSite(call, node, walk);
+  planRequest(call, node, site, path, own.some(({ isNested }) => isNested) ? 'lockGrantedToCallback' : 'lockGranted', walk);
+  for (const release of own) planProbe(release.node, 'lockReleased', site, '', walk);
+}
+
+function planRequest(call: LockCall, wait: Node, site: number, path: string, grant: FactProbe, walk: Walk): void {
   planReceiver(call, site, 'request', walk);
   planProbe(call.node, 'lockRequested', site, path, walk);
-  planProbe(node, own.some(({ isNested }) => isNested) ? 'lockGrantedToCallback' : 'lockGranted', site, '', walk);
-  for (const release of own) planProbe(release.node, 'lockReleased', site, '', walk);
+  planProbe(wait, grant, site, '', walk);
 }
 
 function planUse(call: LockCall, walk: Walk): void {

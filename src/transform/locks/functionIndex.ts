@@ -25,7 +25,7 @@ export interface FunctionIndex {
 export interface VariableUses {
   /** Variables that are arguments of a call. */
   readonly passed: Set<string>;
-  /** Variables that are returned, stored, or disposed of by `using`. */
+  /** Variables that are returned or stored. */
   readonly escaped: Set<string>;
 }
 
@@ -53,8 +53,6 @@ export function findVariableUses({ root }: FunctionIndex, tree: TreeIndex): Vari
       if (unwrap(parent.callee) !== node) uses.passed.add(node.name);
     } else if (isStored(node, parent)) uses.escaped.add(node.name);
   }
-  for (const { node, owner = tree.root } of inSubtree(tree.all('VariableDeclaration'), root))
-    if (owner === root && node.kind.includes('using')) for (const each of node.declarations) uses.escaped.add(boundName(each));
   return uses;
 }
 

@@ -15,6 +15,11 @@ export function planProbe(node: Node, kind: FactProbe, site: number, path: strin
   walk.lockProbes.set(node, [...(walk.lockProbes.get(node) ?? []), { kind, site, path }]);
 }
 
+/** Records a release that has no call in the source. `\0` stands for the site of the lock. */
+export function releaseStatement({ probes }: Walk): string {
+  return `${probes.open('l', '\0', codeOf(factProbes, 'lockReleased'))}[])`;
+}
+
 export function visitWithLockProbes(node: Node, parent: Node, scope: Scope, walk: Walk): void {
   const planned = walk.lockProbes.get(node) ?? [];
   walk.lockProbes.delete(node);

@@ -4,6 +4,7 @@ import type { Bindings } from '../bindings.ts';
 import { withoutReceiver } from '../names.ts';
 import { isErrorFirst } from '../parameters.ts';
 import { isWait, type Path } from '../paths.ts';
+import { isAwaitUsing } from '../resources.ts';
 import { type FunctionNode, is, isFunction, isFunctionType, type Node, type NodeOf } from '../syntax.ts';
 import { bodyOf, type IndexedPath, type TreeIndex } from '../treeIndex.ts';
 
@@ -58,6 +59,7 @@ export function findFlows(file: FlowFile): readonly Flow[] {
       else if (!isPropertyName(child.node, path.node)) inner?.steps.push(child);
     }
     if (stepTypes.has(type) || (type === 'BinaryExpression' && (path.node as NodeOf<typeof type>).operator === 'in')) addStep(path, flow);
+    if (type === 'BlockStatement' || type === 'ForOfStatement' || type === 'ForStatement') addDisposals(path, flow);
     for (; callback !== undefined; callback = callback.nextSibling) if (isFunctionType(callback.type)) visit(callback, inner);
   };
   visit(file.tree.root, undefined);
@@ -70,6 +72,12 @@ function addStep(path: IndexedPath, flow: Flow | undefined): void {
   if (path.type === 'CallExpression') flow.calls.push(path as Flow['calls'][number]);
   else if (path.type === 'AssignmentExpression') flow.assignments.push(path);
   else if (flow.firstSuspension === Infinity && suspends(path)) flow.firstSuspension = flow.steps.length - 1;
+}
+
+/** A declaration with `await using` is a step at the end of its block or loop, where its disposal is awaited. */
+function addDisposals({ firstChild }: IndexedPath, flow: Flow | undefined): void {
+  for (let child = firstChild; child !== undefined; child = child.nextSibling)
+    if (child.type === 'VariableDeclaration' && isAwaitUsing(child.node)) addStep(child, flow);
 }
 
 function isPropertyName(identifier: Node, parent: Node): boolean {
@@ -87,7 +95,7 @@ function continuesCaller({ node, parent }: Path): boolean {
 
 /** Whether other code can run at a step. */
 export function suspends(path: Path): boolean {
-  return isWait(path) || (isFunction(path.node) && is(path.parent?.node, 'CallExpression'));
+  return isWait(path) || isAwaitUsing(path.node) || (isFunction(path.node) && is(path.parent?.node, 'CallExpression'));
 }
 
 /** `c` for `a.b.c`; empty if an expression doesn't end with a name. */

@@ -5,6 +5,7 @@
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import type { SpotUse } from '../../model/facts/spots.ts';
+import { isUsing } from '../resources.ts';
 import { isOwnModule } from '../bindings.ts';
 import { isLoop } from '../paths.ts';
 import { takesName } from '../probePlaces.ts';
@@ -16,7 +17,7 @@ import { isDerived } from './describe.ts';
 import { planner } from './expressions.ts';
 import { patternProbes } from './patternReads.ts';
 import { anchorAt } from './planner.ts';
-import { type Context, counter, type Draft, emptyDeclarator, joined, type LateText, probe, unlessIdle } from './region.ts';
+import { type Context, counter, type Draft, emptyDeclarator, joined, probe, unlessIdle } from './region.ts';
 import { formulaFacts, reachOf } from './tests.ts';
 import { bindingProbes, contextOfValue, targetsIn } from './variables.ts';
 
@@ -90,16 +91,18 @@ function planDeclaration(path: IndexedPath, context: Context, recordsNames = tru
     if (value && is(id, 'Identifier')) planner.wrapped(value, contextOfValue(id, context));
     const holder = value && !is(id, 'Identifier') ? planner.quoted(value, context, anchor) : undefined;
     context.planInner(childOf(declarator, id), context);
-    // `using` allows no pattern.
-    if (kind.endsWith('using') || (kind === 'var' && !init)) continue;
+    if (kind === 'var' && !init) continue;
     const formula = is(id, 'Identifier') && formulaFacts(init, region);
     const facts = { first, isDerived: isDerived(init), holder: holder?.index ?? 0, ...formula };
     const names = recordsNames ? bindingProbes('declaration', id, declarator, facts, context) : [];
     // `var` can assign a variable of its own source.
     const after = [...names, ...patternProbes(id, kind === 'var' ? undefined : (init ?? undefined), declarator, context)];
-    const text = (probes: readonly LateText[], start: string, end: string) => (): string =>
-      probes.length === 0 ? '' : start + emptyDeclarator(joined(probes)) + end;
-    region.surround(declarator.node, text(anchor.probes, '', ','), text(after, ',', ''));
+    // `using` allows no pattern, but it ignores a variable that is null.
+    const declare = (probes: string, side: string): string =>
+      isUsing(path.node) ? `${G}${side}${declarator.order}=(${probes},null)` : emptyDeclarator(probes);
+    const textBefore = (): string => (anchor.probes.length === 0 ? '' : `${declare(joined(anchor.probes), 'b')},`);
+    const textAfter = (): string => (after.length === 0 ? '' : `,${declare(joined(after), 'a')}`);
+    region.surround(declarator.node, textBefore, textAfter);
   }
 }
 

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { transformSync } from 'esbuild';
 import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
 import { applyEdits } from '../../../src/model/source/edits.ts';
+import { disposalProbes } from '../../../src/tracer/features/probes/disposalProbes.ts';
 import { transform } from '../../../src/transform/transform.ts';
 
 const open = new Set<number>();
@@ -18,6 +19,7 @@ const enter = (): number => {
 };
 const runtime = {
   m: 1,
+  U: disposalProbes,
   e: enter,
   b: enter,
   x: (task: number): void => {

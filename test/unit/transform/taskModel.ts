@@ -1,6 +1,7 @@
 // A minimal implementation of the probes that knows which task runs, and a way to run a program with it.
 
 import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
+import { disposalProbes } from '../../../src/tracer/features/probes/disposalProbes.ts';
 
 export interface TaskModel {
   /** The functions that instrumented code calls. */
@@ -37,6 +38,7 @@ export function createTaskModel(): TaskModel {
   };
   const runtime = {
     m: 1,
+    U: disposalProbes,
     e: enter,
     b: enter,
     // When the body does not catch a rejection, no other probe comes before this one.

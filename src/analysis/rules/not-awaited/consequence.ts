@@ -25,6 +25,7 @@ export const consequences = [
   'noPause',
   'notCaught',
   'cleanedUp',
+  'disposed',
   'notReturned',
   'listener',
   'cutOff',
@@ -58,6 +59,7 @@ export function consequenceOf(trace: Trace, call: UnawaitedCall, purpose: Purpos
   if (use === 'predicate result') return 'predicateResult';
   if (use === 'awaited callback API') return 'noPromise';
   if (use === 'returned before cleanup') return call.settledNs <= call.returnedNs ? null : 'cleanedUp';
+  if (use === 'returned before disposal') return call.settledNs <= call.returnedNs ? null : 'disposed';
   if (use === 'returned in try') return hasEscaped(trace, call) ? 'notCaught' : null;
   return mayBeAwaitedLater(trace, call) ? null : consequenceOfIgnoring(trace, call, purpose);
 }

@@ -72,6 +72,7 @@ const messages: Record<Consequence, (name: string, caller: TranslatableText | st
   predicateResult: (name) => translatableText('{0} returns a promise, which the array method tests instead of the result.', name),
   noPromise: (name) => translatableText('{0} returns no promise, so await did not wait for it to finish.', name),
   cleanedUp: (name) => translatableText('{0} is returned without await, so the finally block ran before it had finished.', name),
+  disposed: (name) => translatableText('{0} is returned without await, so using disposed the resource before it had finished.', name),
   notReturned: (name) => translatableText('The callback does not return the promise of {0}, so nothing waited for it.', name),
   listener: (name) =>
     translatableText('{0} does not await its listener: the program reached its end while the listener was still waiting.', name),
@@ -97,6 +98,7 @@ const suggestions: Record<UnawaitedCall['use'], Rule['suggestion']> = {
   'not returned': translatableText('Add return.'),
   'returned in try': returnAwait,
   'returned before cleanup': returnAwait,
+  'returned before disposal': returnAwait,
   'awaited callback API': translatableText(
     'Use a version that returns a promise, such as pipeline from node:stream/promises, events.once or util.promisify.',
   ),

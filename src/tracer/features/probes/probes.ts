@@ -4,6 +4,7 @@ import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import type { StateProbes } from '../sharedState/stateProbes.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import type { CallbackProbes } from './callbackProbes.ts';
+import { disposalProbes } from './disposalProbes.ts';
 
 /** Task id of a thread's top-level code. */
 export const rootTask = 1;
@@ -72,7 +73,7 @@ export interface GeneratorProbes extends Pick<Probes, 's' | 'f' | 'y' | 't' | 'x
 
 /** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */
 export function installProbes(probes: Probes, v: ((code: string) => string) | undefined): void {
-  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v, D: createDriver(probes) }) });
+  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v, D: createDriver(probes), U: disposalProbes }) });
 }
 
 type StateMachine = Required<Pick<Iterator<unknown, unknown, unknown>, 'next' | 'throw'>>;
