@@ -123,9 +123,11 @@ function rankOf({ ending, run }: SeenOutcome<unknown>): number {
   return 2 * endings.indexOf(ending) + Number(run === null);
 }
 
+/** Without the process id in the warnings of Node.js, which differs in each run. */
 export function printedLines(text: string): readonly string[] {
   if (text === '') return [];
   return cleanText(text)
+    .replace(/^\(node:\d+\) /gm, '(node) ')
     .replace(/\r?\n$/, '')
     .split(/\r?\n/);
 }

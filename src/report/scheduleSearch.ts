@@ -1,6 +1,7 @@
 // The report of a search for a failing schedule.
 
 import { services } from '../model/kinds/serviceKinds.ts';
+import { describesLimit } from '../model/schedule/limits.ts';
 import type { DecidingEvent, ExplorationReport, FailureExplanation, LeftWaiting } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
@@ -33,7 +34,8 @@ function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
   const isClear = isComplete && waiting === 0;
   const leftWaiting: Paragraph =
     waiting === 0 ? [] : [{ text: t('Outcomes in which calls are left waiting: {0}.', formatCount(waiting)), emphasis: 'bad' }];
-  const verdict = isComplete ? t('All orders were tried: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts);
+  const { leading, others } = divideDoubts(report);
+  const verdict = verdictText(report, others.length === 0 && leading.length > 0, counts);
   const failsWithoutChoice = isComplete && runs === 1 && failing === 1;
   const heading: Line = {
     text: failsWithoutChoice ? t('The program fails, and it has only one possible order.') : verdict,
@@ -44,10 +46,22 @@ function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
     translateCount(runs, 'run', 'runs'),
     duration,
   );
-  const summary = [heading, ...leftWaiting, ...doubtLines(report.doubts), ...serverLines(report), ...stopLines(report), { text: effort }];
+  const summary = [...leading, heading, ...leftWaiting, ...others, ...serverLines(report), ...stopLines(report), { text: effort }];
   if (report.kind !== 'failure') return [summary];
   const { error, story } = report.failure;
   return [summary, [{ text: error, kind: 'error' }, ...(story.order === null ? [] : orderLines(story))]];
+}
+
+/** `lacksOnlyHolders`: no order was left out, but some could not be checked for a deadlock. */
+function verdictText({ isComplete }: ExplorationReport, lacksOnlyHolders: boolean, counts: string): string {
+  if (isComplete) return t('All orders were tried: {0}.', counts);
+  return lacksOnlyHolders ? t('Apart from that: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts);
+}
+
+/** A search without a failure says first that it could not check for a deadlock, because that limits its verdict. */
+function divideDoubts({ kind, doubts }: ExplorationReport): { readonly leading: Paragraph; readonly others: Paragraph } {
+  const leading = kind === 'noFailure' ? doubts.filter((doubt) => describesLimit(doubt, 'unknownHolder')) : [];
+  return { leading: doubtLines(leading), others: doubtLines(doubts.filter((doubt) => !leading.includes(doubt))) };
 }
 
 /** Why a search of all orders has stopped early, unless the program is the reason. */
@@ -61,8 +75,8 @@ function stopLines({ isCanceled, limit }: ExplorationReport): Paragraph {
 function verdictOfDelays(report: ExplorationReport): readonly Paragraph[] {
   const schedules = translateCount(report.runs, 'schedule', 'schedules');
   const duration = formatDuration(report.durationMs * 1e6);
-  const doubts = doubtLines(report.doubts);
-  const caveats = [...doubts, ...serverLines(report)];
+  const { leading, others } = divideDoubts(report);
+  const caveats = [...others, ...serverLines(report)];
   switch (report.kind) {
     case 'failure': {
       const { seed, error, story } = report.failure;
@@ -88,7 +102,7 @@ function verdictOfDelays(report: ExplorationReport): readonly Paragraph[] {
       );
       const waiting = report.leftWaiting === undefined ? [] : [leftWaitingLine(report.leftWaiting)];
       return [
-        [noFailureLine(report, [...waiting, ...doubts], schedules, effort), ...waiting, ...caveats],
+        [...leading, noFailureLine(report, [...leading, ...waiting, ...others], schedules, effort), ...waiting, ...caveats],
         report.error === null
           ? [{ text: '', editorText: t('An order that was not tried can still fail.') }]
           : [report.hasFailedOnUsedData ? usedDataLine(report) : { text: unconfirmed }, { text: report.error, kind: 'error' }],

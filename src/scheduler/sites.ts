@@ -1,6 +1,8 @@
 // Finds the site of an operation in the current stack, and logs each new site.
 
 import { basename, dirname, isAbsolute } from 'node:path';
+import { runtimeGlobal } from '../model/contract/launch.ts';
+import type { FindOriginalColumn } from '../model/source/columnEdits.ts';
 import { hashText } from '../model/schedule/random.ts';
 import type { OperationSite } from '../model/schedule/schedule.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
@@ -196,9 +198,16 @@ export class Sites {
     return this.#sourceMaps.findOriginal({
       file: this.#scriptOf(frame)!.path,
       line: frame.getLineNumber() ?? 1,
-      column: frame.getColumnNumber() ?? 1,
+      column: columnWithoutProbes(frame),
     });
   }
+}
+
+/** In a traced run, the probes have moved the code of a line. */
+function columnWithoutProbes(frame: NodeJS.CallSite): number {
+  const column = frame.getColumnNumber() ?? 1;
+  const probes = Reflect.get(globalThis, runtimeGlobal) as { readonly originalColumn?: FindOriginalColumn } | undefined;
+  return probes?.originalColumn?.(frame.getFileName()!, frame.getLineNumber() ?? 1, column) ?? column;
 }
 
 function kindOf(path: string): ScriptKind {

@@ -2,8 +2,8 @@
 
 import { outcomeCode, taskCode, timerCodes } from '../../model/codes.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
-import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { keywordOfWait, slicesOf, waitsOf } from '../../model/trace/taskHistory.ts';
+import { factsAt, nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { keywordOfWait, slicesOf, waitAt, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -41,7 +41,7 @@ export function thingsAtLine(trace: Trace, isLine: (location: SourceLocation) =>
   const [pending, ended]: TaskIndex[][] = [[], []];
   let count = recorded.length + locks.length;
   for (let task = 0; task < tasks.count; task++) {
-    const isTimer = timerCodes.has(tasks.kind[task]) && (isAt[tasks.source[task]] === 1 || isAt[clearedAt(trace, task)?.source ?? 0] === 1);
+    const isTimer = timerCodes.has(tasks.kind[task]) && (isAt[sourceOfTimer(trace, task)] === 1 || isAt[clearedAt(trace, task)?.source ?? 0] === 1);
     const isGenerator =
       (tasks.kind[task] === taskCode['async generator'] || tasks.kind[task] === taskCode.generator) &&
       (isAt[tasks.source[task]] === 1 || isAt[waits.source[tasks.lastWait[task]]] === 1);
@@ -59,6 +59,18 @@ export function thingsAtLine(trace: Trace, isLine: (location: SourceLocation) =>
   // A server, a worker or a watcher is known only as a handle.
   const handles = [...handleThingsOf(trace).values()].flat().filter(isOfLine);
   return { things: handles.slice(0, limit), count: handles.length };
+}
+
+/** A timer of `node:timers/promises` has no site. It belongs to the line that began to wait when it was created, until it ended. */
+function sourceOfTimer(trace: Trace, timer: TaskIndex): SourceIndex {
+  const { tasks, waits, slices } = trace;
+  if (tasks.source[timer] !== 0) return tasks.source[timer];
+  const wait = waitAt(trace, tasks.parent[timer], tasks.createdNs.at(timer));
+  if (wait < 0) return 0;
+  const [fired] = slicesOf(trace, timer);
+  const hasOutlasted = fired !== undefined && !(waits.readyNs.at(wait) <= slices.endNs.at(fired));
+  const isOneOfSeveral = /^(?:all|allSettled)$/.test(factsAt(trace, waits.source[wait]).awaitedName ?? '');
+  return hasOutlasted && !isOneOfSeveral ? 0 : waits.source[wait];
 }
 
 const clearsByTime = oncePerTrace((trace) => new Map(observationsOf(trace, 'timerCleared').map((row) => [row.timeNs, row])));
@@ -83,7 +95,7 @@ function thingOfTask(trace: Trace, own: TaskIndex): Thing {
     thread: tasks.thread[own],
     task: tasks.parent[own],
     createdNs: tasks.createdNs.at(own),
-    location: sourceLocation(trace, source),
+    location: sourceLocation(trace, isTimer ? sourceOfTimer(trace, own) : source),
   };
   return {
     ...made,

@@ -3,6 +3,7 @@
 // The scheduler only knows at which lines calls still wait. A run without such lines is not traced. Neither is one that leaves as many
 // calls at the same lines as an earlier run without a deadlock, so a consumer that always waits for more work costs one replay.
 
+import { findUnknownHolders } from '../../analysis/hangs/unknownHolders.ts';
 import { findAllAtEnd } from '../../analysis/left/findLeft.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
@@ -15,7 +16,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { LeftWaiting } from '../../model/schedule/report.ts';
 import { type Deadlock, type Schedule, type ScheduledRun, userSteps } from '../../model/schedule/schedule.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
-import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { translateText } from '../../text/translate.ts';
@@ -86,7 +87,10 @@ export class Deadlocks {
 
   #judgeTrace(trace: Trace, run: ScheduledRun): Verdict {
     const found = deadlockIn(trace);
-    if (found === undefined && run.ended === 0) this.#doubtYoungCycle(trace);
+    if (found === undefined && run.ended === 0) {
+      this.#doubtYoungCycle(trace);
+      this.#doubtUnknownHolders(trace);
+    }
     const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');
     return { deadlock: found, waitingPlaces: waits.map(({ location }) => shortLocation(location)) };
   }
@@ -104,6 +108,11 @@ export class Deadlocks {
     const threads = trace.threads.map((thread) => ({ ...thread, isFinished: true }));
     const ifNothingFollowed = deadlockIn({ ...trace, threads });
     if (ifNothingFollowed !== undefined) this.#command.limits.add([['youngCycle', ifNothingFollowed.place ?? 'an unknown line']]);
+  }
+
+  #doubtUnknownHolders(trace: Trace): void {
+    const locations = findUnknownHolders(trace).flatMap((source) => sourceLocation(trace, source) ?? []);
+    this.#command.limits.add(locations.map((location) => ['unknownHolder', shortLocation(location)]));
   }
 
   /** Undefined if the trace does not show this run. If the run seems to have passed, that is a doubt. */

@@ -14,6 +14,7 @@ import { maxCountedPasses } from './choices.ts';
  * - `cutVariables`: this signal or the time limit has ended the run that records variables.
  * - `uncheckedWait`: these calls were left waiting, and no trace has shown whether that is a deadlock.
  * - `youngCycle`: calls waited for each other at this line when their thread was ended, but too briefly for the rule `deadlock`.
+ * - `unknownHolder`: a call at this line waited for a lock when its run ended, and the trace does not show who held that lock.
  * - `sharedMemory`: this line has created a `SharedArrayBuffer` in a program with workers.
  * - `unordered`: with `--all`, the program has used this, whose callbacks can't be run in every order.
  * - `overlappingFiles`: with `--all`, this line has used files synchronously during a file operation, and one of the two is a change.
@@ -35,6 +36,7 @@ export type LimitKind =
   | 'cutVariables'
   | 'uncheckedWait'
   | 'youngCycle'
+  | 'unknownHolder'
   | 'manyReadings'
   | 'sharedMemory'
   | 'unordered'
@@ -128,6 +130,11 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
       'A run ended while calls waited for each other. That may be a deadlock, but they had not waited long enough to be sure: {0}.',
       names,
     ),
+  unknownHolder: (names) =>
+    translatableText(
+      'Not checked for a deadlock: a run ended while calls waited for a lock whose holder is unknown: {0}. To check them, acquire and release the lock in one function.',
+      names,
+    ),
   sharedMemory: (names) =>
     translatableText('The threads may share memory ({0}). The order in which they use it was not controlled.', names),
   unordered: (names) =>
@@ -173,6 +180,10 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
+
+export function describesLimit({ english }: TranslatableText, kind: LimitKind): boolean {
+  return english === sentences[kind]('').english;
+}
 
 export function describeLimit(kind: LimitKind, names: readonly string[]): TranslatableText {
   return sentences[kind]([...names.slice(0, maxListed), ...(names.length > maxListed ? ['…'] : [])].join(', '));

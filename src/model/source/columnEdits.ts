@@ -13,6 +13,9 @@ interface ColumnEdit {
 /** By line: its edits, in order. Lines and columns count from 1. */
 export type ColumnEdits = Readonly<Record<number, readonly ColumnEdit[]>>;
 
+/** Maps a column of a running script, which is named by its path or URL, to the column before instrumentation. */
+export type FindOriginalColumn = (script: string, line: number, column: number) => number;
+
 /** A column in an inserted text maps to the position where it was inserted. */
 export function originalColumn(lines: ColumnEdits, line: number, column: number): number {
   let shift = 0;

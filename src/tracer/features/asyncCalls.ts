@@ -1,5 +1,6 @@
 // Records calls, callbacks and promises: connects the probes of all features to the instrumented code, and enables the hooks.
 
+import { type FindOriginalColumn, originalColumn } from '../../model/source/columnEdits.ts';
 import { guarded } from '../base/guard.ts';
 import type { Feature, Tracer } from '../sources/feature.ts';
 import { createHookEnabler } from '../tasks/programHooks.ts';
@@ -42,7 +43,8 @@ export const asyncCalls: Feature = {
     const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
     const H = createHandlerProbe(tracer);
     const ofTasks = debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer);
-    installProbes({ ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, Q: libraryProbesOf(tracer) }, loading?.instrumentBundled);
+    const findColumn: FindOriginalColumn = (script, line, column) => originalColumn(loading?.columnEditsOf(script) ?? {}, line, column);
+    installProbes({ ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, originalColumn: findColumn, Q: libraryProbesOf(tracer) }, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       checkpoint: () => spelledStatesOf(tracer)?.repeat(),

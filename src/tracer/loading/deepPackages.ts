@@ -8,9 +8,13 @@ import { attempt } from '../../model/attempt.ts';
 import { innermostPackageOf } from '../../model/packageName.ts';
 import { testRunners } from '../../model/testRunners.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { registerTracerHooks } from './outermostHooks.ts';
 import { readSource } from './sourceFiles.ts';
 
 const specifier = /\b(?:from|import|require)\s*\(?\s*['"]((?:@[\w.-]+\/)?\w[\w.-]*)['"/]/g;
+/** Its group is the argument, as in `import(isNew ? 'a' : 'b')`. */
+const computedImport = /\b(?:import|require)\s*\(\s*([^\s'")][^()]{0,200})/g;
+const quotedPackage = /['"`]((?:@[\w.-]+\/)?\w[\w.-]*)['"`/]/g;
 
 /** Names and scopes. These run the user's code, and what only they import stays out too. */
 const tools: ReadonlySet<string> = new Set([
@@ -31,23 +35,44 @@ const directPackages = new Set<string>();
 /** For the files of the others, by path or URL. */
 const decisions = new Map<string, boolean>();
 const partlyRecorded = new Set<string>();
+let isWatchingResolutions = false;
 let onPartlyRecorded: (name: string) => void = () => {};
 
 export function packagesImportedBy(source: string): readonly string[] {
-  return Array.from(source.matchAll(specifier), ([, name]) => name!);
+  const computed = Array.from(source.matchAll(computedImport), ([, argument]) => argument).join(' ');
+  return [...source.matchAll(specifier), ...computed.matchAll(quotedPackage)].map(([, name]) => name!);
 }
 
 /** To be called for each file with probes, before its imports are loaded. It reads the file, because a test runner rewrites imports. */
 export function addDeepPackages(path: string): void {
-  addImports(readSource(path) ?? '', !isInPackage(path));
+  const source = readSource(path) ?? '';
+  addImports(source, !isInPackage(path));
+  if (!isInPackage(path) && source.match(computedImport) !== null) watchResolutions();
+}
+
+/** The source does not show what `import(name)` loads. */
+function watchResolutions(): void {
+  if (isWatchingResolutions) return;
+  isWatchingResolutions = true;
+  registerTracerHooks({
+    resolve(request, context, next) {
+      const resolved = next(request, context);
+      const isByUser = context.parentURL?.startsWith('file:') === true && !isInPackage(context.parentURL);
+      const name = isByUser ? innermostPackageOf(resolved.url) : undefined;
+      if (name) addPackage(name, true);
+      return resolved;
+    },
+  });
 }
 
 function addImports(source: string, isOfUser: boolean): void {
-  for (const name of packagesImportedBy(source)) {
-    if (tools.has(name) || tools.has(name.split('/')[0]!)) continue;
-    deepPackages.add(name);
-    if (isOfUser) directPackages.add(name);
-  }
+  for (const name of packagesImportedBy(source)) addPackage(name, isOfUser);
+}
+
+function addPackage(name: string, isOfUser: boolean): void {
+  if (tools.has(name) || tools.has(name.split('/')[0]!)) return;
+  deepPackages.add(name);
+  if (isOfUser) directPackages.add(name);
 }
 
 /** The listener gets the name of each package once, when the first of its files runs without probes. */

@@ -1,18 +1,22 @@
 // Recognizes calls that pass a job to a lock or a limiter, such as `mutex.runExclusive(async () => …)` and `limit(() => load(page))`.
 
 import { hasWord, isWord, namesMutex } from '../../model/words.ts';
+import { originsOf } from '../bindings.ts';
+import { calleeName } from '../names.ts';
 import { someChild } from '../children.ts';
 import { canBeBlock } from '../declarations.ts';
 import { type CallNode, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { startOf } from './leases.ts';
-import { addLockSite, cluesOf, describeCall, isLimiter, type LockCall, pathToLock } from './lockCall.ts';
+import { addLockSite, cluesOf, describeCall, isLimiter, type LockCall, methodOf, pathToLock, setsConcurrency } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 import { planReceiver } from './receivers.ts';
 
 export function planJob(node: CallNode, walk: Walk): void {
+  const limited = limitedFunctionOf(node, walk);
+  if (limited !== undefined) return planLimitedCall(describeCall(node, walk), limited, walk);
   const job = node.arguments.find((each) => is(each, 'ArrowFunctionExpression'));
-  const named = job === undefined ? namedJobOf(node, walk) : undefined;
+  const named = job === undefined ? namedJobOf(node.arguments[0], walk) : undefined;
   if ((job ?? named) === undefined || node.type !== 'CallExpression') return;
   const call = describeCall(node, walk);
   if (!takesJob(call, walk) || walk.isLibrary(node)) return;
@@ -28,6 +32,22 @@ export function planJob(node: CallNode, walk: Walk): void {
   planProbe(start, job.async ? 'jobStarted' : 'jobReturned', site, path, walk);
 }
 
+/** `save` for a call of `limited`, after `limited = throttle(save, 10, 1000, { concurrency: 1 })`. */
+function limitedFunctionOf(node: CallNode, walk: Walk): Node | undefined {
+  if (node.type !== 'CallExpression' || !walk.source.includes('concurrency') || walk.isLibrary(node)) return undefined;
+  const [origin, other] = originsOf(walk.bindings, methodOf(node));
+  if (other !== undefined || origin?.type !== 'CallExpression' || !origin.arguments.slice(1).some(setsConcurrency)) return undefined;
+  return hasWord(calleeName(origin.callee), 'limiter') || /throttle/i.test(calleeName(origin.callee)) ? origin.arguments[0] : undefined;
+}
+
+/** Each call of the limited function holds a slot. If that function has no task, its calls are known only as requests. */
+function planLimitedCall(call: LockCall, limited: Node, walk: Walk): void {
+  const job = namedJobOf(limited, walk) ?? namedJobOf(call.node.arguments[0], walk);
+  if (job !== undefined) return planNamedJob(call, job, walk);
+  const path = pathToLock(call, false, walk);
+  if (path !== null) planProbe(call.node, 'leaseRequested', addLockSite(call, call.node, walk), path, walk);
+}
+
 interface NamedJob {
   /** Unique in the file. */
   readonly name: string;
@@ -35,8 +55,7 @@ interface NamedJob {
 }
 
 /** An async function of this file that is the first argument, as in `limit(load, page)` and `limit(async function () {…})`. */
-function namedJobOf(call: CallNode, { bindings, isLibrary }: Walk): NamedJob | undefined {
-  const first = call.arguments[0];
+function namedJobOf(first: Node | undefined, { bindings, isLibrary }: Walk): NamedJob | undefined {
   const { parameters, imports } = bindings;
   const isOwn = is(first, 'Identifier') && !parameters.has(first.name) && !imports.has(first.name);
   const values = isOwn ? bindings.values.get(first.name) : [first];

@@ -79,12 +79,16 @@ export function pathToLock(call: LockCall, mayHaveKey: boolean, walk: Walk, rece
 /** Whether the called function is named like a limiter, or is created like one: `pLimit(size)`, `create(2)`, `create({ concurrency })`. */
 export function isLimiter({ method }: LockCall, { bindings }: Walk): boolean {
   if (endsWithWord(method, 'limiter')) return true;
-  return originsOf(bindings, method).some(({ callee, arguments: [first, second] }) => {
+  return originsOf(bindings, method).some(({ callee, arguments: args }) => {
+    const [first, second] = args;
     if (hasWord(calleeName(callee), 'limiter') || (is(first, 'NumericLiteral') && second === undefined)) return true;
-    return (
-      is(first, 'ObjectExpression') && first.properties.some((each) => is(each, 'ObjectProperty') && calleeName(each.key) === 'concurrency')
-    );
+    return args.some(setsConcurrency);
   });
+}
+
+export function setsConcurrency(options: Node | undefined): boolean {
+  if (!is(options, 'ObjectExpression')) return false;
+  return options.properties.some((each) => is(each, 'ObjectProperty') && calleeName(each.key) === 'concurrency');
 }
 
 /** Without the outer brackets. */

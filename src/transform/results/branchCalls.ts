@@ -4,7 +4,7 @@
 //     if (isNew) register.run(); log.run(id);                                  the same, but both have one position
 
 import { lastSegment } from '../names.ts';
-import { is, type Node } from '../syntax.ts';
+import { is, type Node, type NodeOf } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 
 export type Range = Pick<Node, 'start' | 'end'>;
@@ -35,12 +35,12 @@ export function describeBranchCalls(
   positionOf: (node: Node) => number,
 ): BranchCalls {
   let calls: readonly Call[] | undefined;
-  const describe = ({ node }: IndexedPath): Call => ({
+  const describe = ({ node }: IndexedPath<NodeOf<'CallExpression' | 'TaggedTemplateExpression'>>): Call => ({
     start: node.start,
     end: node.end,
     text: source.slice(node.start, node.end).replaceAll(/\s/g, ''),
     position: positionOf(node),
-    isRun: is(node, 'CallExpression') && lastSegment(node.callee)?.name === 'run',
+    isRun: lastSegment(is(node, 'TaggedTemplateExpression') ? node.tag : node.callee)?.name === 'run',
   });
   const findCalls = (): readonly Call[] => {
     const root = owner ?? tree.root;

@@ -5,7 +5,7 @@ import { encodeUses, type ResultUse } from '../../model/facts/resultUses.ts';
 import type { SiteFacts } from '../../model/facts/sites.ts';
 import { lastSegment } from '../names.ts';
 import { consumerOf, contains } from '../paths.ts';
-import { is, type Node, type NodeOf } from '../syntax.ts';
+import { is, type Node } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import { describeBranchCalls } from './branchCalls.ts';
 import { type Body, followResult } from './followResult.ts';
@@ -17,18 +17,20 @@ const maxUses = 24;
 /** By `await`. `lineAt`: of an offset. */
 export function findResultFacts(tree: TreeIndex, source: string, lineAt: (offset: number) => number): ReadonlyMap<Node, SiteFacts> {
   const facts = new Map<Node, SiteFacts>();
+  const calls = tree.all('CallExpression', 'TaggedTemplateExpression');
   for (const [owner, own] of Map.groupBy(tree.all('AwaitExpression'), (path) => path.owner)) {
     if (own.length > maxAwaits) continue;
     const awaits = own.toSorted((a, b) => a.node.end - b.node.end || b.order - a.order);
     const body = describeBody(tree, source, owner, awaits);
     const uses = awaits.map((path): ResultUse[] => followResult(path, body).map((use) => ({ ...use, callee: '', linesAbove: 0 })));
-    for (const call of inSubtree(tree.all('CallExpression'), owner ?? tree.root)) {
+    for (const call of inSubtree(calls, owner ?? tree.root)) {
       if (call.owner !== owner || !mayBeSynchronousRead(call)) continue;
       const position = body.positionOf(call.node);
       const next = (position - 1) / 2;
       if (awaits[next] === undefined) continue;
-      const callee = lastSegment(call.node.callee)?.name ?? '?';
-      const linesAbove = lineAt(awaits[next].node.start) - lineAt(call.node.callee.end);
+      const called = is(call.node, 'CallExpression') ? call.node.callee : call.node.tag;
+      const callee = lastSegment(called)?.name ?? '?';
+      const linesAbove = lineAt(awaits[next].node.start) - lineAt(called.end);
       for (const use of followResult(call, body)) if (use.last > position) uses[next]!.push({ ...use, callee, linesAbove });
     }
     if (uses.every((each) => each.length === 0)) continue;
@@ -63,7 +65,7 @@ function describeBody(tree: TreeIndex, source: string, owner: IndexedPath['owner
 }
 
 /** Whether the call ends its chain, and the code keeps or tests its result. */
-function mayBeSynchronousRead(call: IndexedPath<NodeOf<'CallExpression'>>): boolean {
+function mayBeSynchronousRead(call: IndexedPath): boolean {
   const consumer = consumerOf(call);
   if (is(consumer.node, 'MemberExpression', 'OptionalMemberExpression')) return !is(consumerOf(consumer).node, 'CallExpression');
   return is(consumer.node, 'VariableDeclarator', 'IfStatement', 'UnaryExpression', 'BinaryExpression', 'LogicalExpression');

@@ -46,6 +46,7 @@ const maxLength = 500;
 /** `['get', 'balance']` for `findBalanceById`. Nothing but its verb shows that a method reads or writes a store. */
 function meaningOf(method: string): readonly [verb: string | undefined, noun: string] {
   if (/^(?:add|delete|push)$/.test(method)) return [method, ''];
+  if (isUpsert(method)) return ['get', ''];
   if (!meanings.has(method)) {
     const verb = /^[a-z]/.test(method) ? verbs.find((each) => startsWithWord(method, each)) : undefined;
     const rest = wordsOf(method)
@@ -55,6 +56,11 @@ function meaningOf(method: string): readonly [verb: string | undefined, noun: st
     meanings.set(method, [verb, verb === 'get' ? rest.replace(/ ?\b(?:(?:by|por) .+|one)$/, '') : rest]);
   }
   return meanings.get(method)!;
+}
+
+/** It returns the entry of a map, as `get` does. What it inserts replaces nothing. */
+function isUpsert(method: string): boolean {
+  return method === 'getOrInsert' || method === 'getOrInsertComputed';
 }
 
 export function readAt(path: Path): Access | undefined {
@@ -113,6 +119,7 @@ export function inserts({ operator }: Pick<Write, 'operator'>): boolean {
 
 /** `email` in `get(email)`, and in `find((user) => user.email === email)`. */
 function searchKeys(call: NodeOf<'CallExpression'>): readonly Node[] {
+  if (isUpsert(lastNameOfNode(call.callee))) return call.arguments.slice(0, 1);
   const body = is(call.arguments[0], 'ArrowFunctionExpression') ? call.arguments[0].body : undefined;
   return is(body, 'BinaryExpression') && body.operator.startsWith('==') ? [body.right] : dataArguments(call);
 }

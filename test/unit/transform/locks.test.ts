@@ -18,6 +18,8 @@ it.each([
   ['const turno = pLimit(size); turno(() => load());', 'turno()'],
   ['const q = new PQueue(); async function save() { await put(); } q.add(save);', 'q.add()'],
   ['const base = new pg.Pool(); await base.query();', 'base.query()'],
+  ['using turn = await mutex.next();', 'mutex.next()'],
+  ['await using client = await pool.connect();', 'pool.connect()'],
   ['const salir = await entrar(); salir();', 'entrar()'],
 ])('%s uses a lock', (body, name) => expect(locksIn(body)).toEqual([name]));
 
@@ -25,7 +27,8 @@ it.each([
   'const client = await pool.connect(); if (isBroken) client.release(); else return client;',
   'const release = await mutex.acquire(); if (isDone) release(); else stream.on("end", release);',
   'async function begin() { await mutex.acquire(); if (isBroken) mutex.release(); } function commit() { mutex.release(); }',
-  'using guard = await mutex.acquire();',
+  'stack.use(await mutex.acquire());',
+  'using stack = new DisposableStack(); stack.use(await mutex.acquire()); return stack.move();',
   'const client = await pool.connect(); client?.release().catch(log);',
   'pool.connect(function (error, client) { use(client); });',
 ])('%s is only a lease, because its release is unknown', (body) => {
@@ -37,6 +40,8 @@ it.each([
 it.each([
   'items.acquire().then(() => consume());',
   'const libres = new Semaphore(0); await libres.acquire();',
+  'await using file = await open(path);',
+  'await using socket = await client.connect();',
   'const stop = await serve(port); stop();',
   'unblock(() => load());',
   'limit(async () => { const limit = 1; });',

@@ -109,8 +109,8 @@ describe('transform, for the sites of suspensions', () => {
     expect(sitesOf(source)).toEqual(['1:1 async generator g', '2:2 for await g', '2:27 yield g', '3:2 yield g']);
   });
 
-  it('includes the implicit await of await using', () => {
-    expect(sitesOf('async function f() { await using a = b; }').at(-1)).toBe('1:22 await f');
+  it('includes the implicit await of await using, at the end of its block', () => {
+    expect(sitesOf('async function f() { await using a = b; }').at(-1)).toBe('1:41 await f');
   });
 });
 

@@ -1,6 +1,7 @@
 // The probes that instrumented source calls: their interface, and the global that holds them.
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
+import type { FindOriginalColumn } from '../../../model/source/columnEdits.ts';
 import type { StateProbes } from '../sharedState/stateProbes.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import type { CallbackProbes } from './callbackProbes.ts';
@@ -60,6 +61,8 @@ export interface Probes extends StateProbes, CallbackProbes {
   readonly n?: object;
   /** Only with `--variables`: see values/valueProbes.ts. */
   readonly V?: object;
+  /** For the scheduler, which reads the stacks of instrumented code. */
+  readonly originalColumn?: FindOriginalColumn;
   /** Task id of the thread's top-level code, which has no variable for it. */
   readonly m: typeof rootTask;
 }
