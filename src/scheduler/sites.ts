@@ -2,9 +2,9 @@
 
 import { basename, dirname, isAbsolute } from 'node:path';
 import { runtimeGlobal } from '../model/contract/launch.ts';
-import type { FindOriginalColumn } from '../model/source/columnEdits.ts';
 import { hashText } from '../model/schedule/random.ts';
 import type { OperationSite } from '../model/schedule/schedule.ts';
+import type { FindOriginalColumn } from '../model/source/columnEdits.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { isInPackage } from '../model/userCode.ts';
 import type { Internals } from './internals.ts';

@@ -17,7 +17,12 @@ const functionsByTree = new WeakMap<TreeIndex, ReadonlySet<Node | undefined>>();
 
 export function canCancelReturn(node: Node, tree: TreeIndex): boolean {
   const find = (): ReadonlySet<Node | undefined> =>
-    new Set(tree.all('TryStatement', 'VariableDeclaration').filter(canCancel).map(({ owner }) => owner?.node));
+    new Set(
+      tree
+        .all('TryStatement', 'VariableDeclaration')
+        .filter(canCancel)
+        .map(({ owner }) => owner?.node),
+    );
   return entryOf(functionsByTree, tree, find).has(node);
 }
 

@@ -1,8 +1,8 @@
 // Visitors of classes, properties, identifiers and blocks: they maintain names and scopes for the other visitors.
 
 import { resumeAfter } from './cleanups.ts';
-import { hasAwaitUsing, hasUsing } from './resources.ts';
 import { nameOfNode } from './names.ts';
+import { hasAwaitUsing, hasUsing } from './resources.ts';
 import { is, isErased, isFunction, type Node, type NodeOf } from './syntax.ts';
 import { collectMergedDeclarations } from './typescript/namespaces.ts';
 import { desugarParameterProperties } from './typescript/parameterProperties.ts';

@@ -96,6 +96,7 @@ interface Syntax {
   Identifier: { readonly name: string; readonly typeAnnotation?: Maybe<Node>; readonly decorators?: Maybe<readonly Node[]> };
   IfStatement: { readonly test: Node; readonly consequent: Node; readonly alternate: Maybe<Node> };
   ImportDeclaration: {
+    readonly phase?: 'source' | 'defer' | null;
     readonly source: NodeOf<'StringLiteral'>;
     readonly specifiers: readonly NodeOf<ImportSpecifierType>[];
     readonly importKind?: Maybe<string>;

@@ -65,19 +65,21 @@ function isWaiting(graph: WaitGraph, use: LockUse): boolean {
 /** Awaits of a call such as `mutex.runExclusive(importedJob)`, which lead neither to a known lock nor to a job that has started. */
 function unrecognizedRequests(graph: WaitGraph): readonly SourceIndex[] {
   const { trace } = graph;
-  const awaitsLock = (node: WaitNode): boolean => isLockMethod(factsAt(trace, sourceOfWait(graph, node)).awaitedName ?? '');
   const isExplanation = (node: WaitNode): boolean =>
     graph.holds.has(node) || (graph.isTask(node) && !namesLock(nameOfTask(trace, graph.taskOf(node))));
-  const isExplained = (node: WaitNode): boolean => reachable(graph.needs.of(node), (each) => graph.needs.of(each), new Set()).some(isExplanation);
+  const isExplained = (node: WaitNode): boolean =>
+    reachable(graph.needs.of(node), (each) => graph.needs.of(each), new Set()).some(isExplanation);
   // The call that has requested a known lock may wait in further methods of that lock.
   const requesters = new Set(locksOf(trace).flatMap(({ uses }) => uses.filter((use) => isWaiting(graph, use)).map((use) => use.requester)));
   const isInKnownRequest = (node: WaitNode): boolean => findAncestor(trace, graph.taskOf(node), (task) => requesters.has(task)) >= 0;
-  const waiting = Array.from(graph.tasks).filter((node) => awaitsLock(node) && !isInKnownRequest(node) && !isExplained(node));
+  const waiting = Array.from(graph.tasks).filter((node) => awaitsLock(graph, node) && !isInKnownRequest(node) && !isExplained(node));
   return waiting.map((node) => sourceOfWait(graph, node));
 }
 
-function isLockMethod(name: string): boolean {
-  return namesMutex(name) || isWord(name, 'limiter');
+/** `limit` also ends the queries of query builders, but none of them is pending once a thread has run out of work. */
+function awaitsLock(graph: WaitGraph, node: WaitNode): boolean {
+  const { awaitedName = '' } = factsAt(graph.trace, sourceOfWait(graph, node));
+  return namesMutex(awaitedName) || (isWord(awaitedName, 'limiter') && graph.trace.threads[graph.threadOf(node)].isFinished);
 }
 
 function namesLock(name: string): boolean {

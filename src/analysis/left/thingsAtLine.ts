@@ -41,7 +41,8 @@ export function thingsAtLine(trace: Trace, isLine: (location: SourceLocation) =>
   const [pending, ended]: TaskIndex[][] = [[], []];
   let count = recorded.length + locks.length;
   for (let task = 0; task < tasks.count; task++) {
-    const isTimer = timerCodes.has(tasks.kind[task]) && (isAt[sourceOfTimer(trace, task)] === 1 || isAt[clearedAt(trace, task)?.source ?? 0] === 1);
+    const isTimer =
+      timerCodes.has(tasks.kind[task]) && (isAt[sourceOfTimer(trace, task)] === 1 || isAt[clearedAt(trace, task)?.source ?? 0] === 1);
     const isGenerator =
       (tasks.kind[task] === taskCode['async generator'] || tasks.kind[task] === taskCode.generator) &&
       (isAt[tasks.source[task]] === 1 || isAt[waits.source[tasks.lastWait[task]]] === 1);

@@ -1,6 +1,6 @@
 // The variables, fields and entries that the rows of `--variables` read and change.
 
-import type { ChangingMethod } from '../../model/facts/spots.ts';
+import { type ChangingMethod, isUpsert } from '../../model/facts/spots.ts';
 import type { Spot, ValueIndex } from '../../model/trace/values.ts';
 import type { ValueLog } from './valueLog.ts';
 
@@ -68,7 +68,7 @@ export function placeAt(log: ValueLog, row: ValueIndex): Place | null {
   if (role !== 'field' && role !== 'setField' && role !== 'deleteField' && role !== 'call')
     return log.rows.scope[row] === 0 || log.isStep(row) ? null : placeOfVariable(spot, log.rows.scope[row]);
   const [holder, keyRow] = [log.operandAt(row, spot.holder), log.operandAt(row, spot.keySpot)];
-  const isLookup = hasEntries(log, holder) && (key === 'get' || key === 'has');
+  const isLookup = hasEntries(log, holder) && (key === 'get' || key === 'has' || isUpsert(key));
   const own = role !== 'call' ? (key === '' ? fieldKey(log, keyRow) : `.${key}`) : isLookup ? entryKey(log, keyRow) : anyKey;
   return log.objectOf(holder) === 0 || own === anyKey ? null : { owner: log.objectOf(holder), key: own };
 }

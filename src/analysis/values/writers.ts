@@ -4,6 +4,7 @@ import { shapeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { SpotRole } from '../../model/facts/spots.ts';
+import { isUpsert } from '../../model/facts/spots.ts';
 import type { Spot, ValueIndex } from '../../model/trace/values.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { anyKey, type Change, changeAt, type Place, placeAt, placeOfVariable, unknownKeyOf } from './places.ts';
@@ -109,6 +110,7 @@ export class Writers {
     const log = this.#log;
     const { role, key } = log.spotOf(read);
     if (role === 'call' && key === 'has') return log.previewOf(read) === String(kind !== 'delete');
+    if (role === 'call' && isUpsert(key) && kind === 'delete') return true;
     return kind === 'delete' ? log.previewOf(read) === 'undefined' : log.isSame(value, read);
   }
 

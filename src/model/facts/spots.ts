@@ -44,6 +44,11 @@ export const spotUses = [
 ] as const;
 export type SpotUse = (typeof spotUses)[number];
 
+/** Whether a method of a map returns an entry, which it first inserts if it is missing. */
+export function isUpsert(method: string): boolean {
+  return method === 'getOrInsert' || method === 'getOrInsertComputed';
+}
+
 /** The methods of arrays, maps and sets that change them, and `Object.assign`. */
 export const changingMethods = [
   'set',

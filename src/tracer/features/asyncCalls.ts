@@ -44,7 +44,10 @@ export const asyncCalls: Feature = {
     const H = createHandlerProbe(tracer);
     const ofTasks = debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer);
     const findColumn: FindOriginalColumn = (script, line, column) => originalColumn(loading?.columnEditsOf(script) ?? {}, line, column);
-    installProbes({ ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, originalColumn: findColumn, Q: libraryProbesOf(tracer) }, loading?.instrumentBundled);
+    installProbes(
+      { ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, originalColumn: findColumn, Q: libraryProbesOf(tracer) },
+      loading?.instrumentBundled,
+    );
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       checkpoint: () => spelledStatesOf(tracer)?.repeat(),

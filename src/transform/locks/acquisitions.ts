@@ -5,10 +5,10 @@ import type { FactProbe } from '../../model/source/factProbes.ts';
 import { isWord, namesMutex, startsWithWord } from '../../model/words.ts';
 import { consumerOf } from '../paths.ts';
 import { isDisposeMethod } from '../resources.ts';
-import { type Disposer, disposerOf, findRegistrations } from './disposers.ts';
 import { type CallNode, is, isFunction, type Node, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
+import { type Disposer, disposerOf, findRegistrations } from './disposers.ts';
 import { type Awaited, type FunctionIndex, findVariableUses, type VariableUses } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
 import { addLockSite, cluesOf, describeCall, type LockCall, methodOf } from './lockCall.ts';
@@ -97,7 +97,8 @@ function planFunction(
     const own = candidates.filter((each) => each.node !== call.node && isRelease(each, call, awaited.handle, walk));
     const releasing = own.map(({ node }) => node);
     const disposer = walk.source.includes('using') ? disposerOf(awaited, releasing, registrations, walk.tree) : undefined;
-    const isDisposedLock = disposer !== undefined && (own.some(({ method }) => releases(method, walk)) || takesLock(call, awaited.handle, walk));
+    const isDisposedLock =
+      disposer !== undefined && (own.some(({ method }) => releases(method, walk)) || takesLock(call, awaited.handle, walk));
     if (usesPool.test(call.method) && (isPool(call) || pools.has(ownerOf(call)))) planUse(call, walk);
     else if (isDisposedLock) planDisposedLock(call, awaited, own, disposer, walk);
     else if (areReleasesKnown(call, awaited, own, variables, walk) && !(awaited.handle === '' && isHandedOver(call)))

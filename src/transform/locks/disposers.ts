@@ -33,7 +33,9 @@ export function findRegistrations(root: IndexedPath, tree: TreeIndex): readonly 
     node.declarations.filter(createsStack).flatMap((stack) => {
       const calls = inSubtree(tree.all('CallExpression'), parent!).filter((path) => isMethodOf(path.node, stack));
       if (calls.some((path) => methodOf(path.node) === 'move')) return [];
-      return calls.filter((path) => isOwn(path) && /^(?:use|adopt|defer)$/.test(methodOf(path.node))).map((path) => ({ call: path.node, stack }));
+      return calls
+        .filter((path) => isOwn(path) && /^(?:use|adopt|defer)$/.test(methodOf(path.node)))
+        .map((path) => ({ call: path.node, stack }));
     }),
   );
 }

@@ -2,9 +2,9 @@
 
 import { hasWord, isWord, namesMutex } from '../../model/words.ts';
 import { originsOf } from '../bindings.ts';
-import { calleeName } from '../names.ts';
 import { someChild } from '../children.ts';
 import { canBeBlock } from '../declarations.ts';
+import { calleeName } from '../names.ts';
 import { type CallNode, is, isErased, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { startOf } from './leases.ts';

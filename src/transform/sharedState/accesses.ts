@@ -1,5 +1,6 @@
 // Recognizes the expressions that read or write a place: a variable, a field, or an entry of a collection or a store.
 
+import { isUpsert } from '../../model/facts/spots.ts';
 import { startsWithWord, wordsOf } from '../../model/words.ts';
 import { consumerOf, type Path } from '../paths.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
@@ -46,6 +47,7 @@ const maxLength = 500;
 /** `['get', 'balance']` for `findBalanceById`. Nothing but its verb shows that a method reads or writes a store. */
 function meaningOf(method: string): readonly [verb: string | undefined, noun: string] {
   if (/^(?:add|delete|push)$/.test(method)) return [method, ''];
+  // What it inserts replaces nothing, so it counts only as a read.
   if (isUpsert(method)) return ['get', ''];
   if (!meanings.has(method)) {
     const verb = /^[a-z]/.test(method) ? verbs.find((each) => startsWithWord(method, each)) : undefined;
@@ -56,11 +58,6 @@ function meaningOf(method: string): readonly [verb: string | undefined, noun: st
     meanings.set(method, [verb, verb === 'get' ? rest.replace(/ ?\b(?:(?:by|por) .+|one)$/, '') : rest]);
   }
   return meanings.get(method)!;
-}
-
-/** It returns the entry of a map, as `get` does. What it inserts replaces nothing. */
-function isUpsert(method: string): boolean {
-  return method === 'getOrInsert' || method === 'getOrInsertComputed';
 }
 
 export function readAt(path: Path): Access | undefined {

@@ -59,6 +59,8 @@ export function dropUnusedNames(node: NodeOf<'ImportDeclaration'>, removesUnused
   const isUnused = node.specifiers.length > 0 && node.specifiers.every(({ local }) => !usedNames.has(local.name));
   // The semicolon keeps the next line from continuing the previous one.
   if (removesUnusedImports && isUnused) return edits.replace(node.start, node.end, ';');
+  // `import source` and `import defer` can't name a type, and need their one name.
+  if (node.phase) return;
   for (const specifier of node.specifiers) {
     if (usedNames.has(specifier.local.name) || is(specifier, 'ImportNamespaceSpecifier')) continue;
     if (is(specifier, 'ImportSpecifier') && specifier.importKind === 'type') continue;

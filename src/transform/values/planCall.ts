@@ -1,6 +1,6 @@
 // Plans the probes of the receiver and the arguments of a call, and marks the calls that can change a collection.
 
-import { changingMethods } from '../../model/facts/spots.ts';
+import { changingMethods, isUpsert } from '../../model/facts/spots.ts';
 import { originsOf } from '../bindings.ts';
 import { isRequire } from '../exportForms.ts';
 import { lastSegment, withoutReceiver } from '../names.ts';
@@ -35,7 +35,7 @@ export function planCall(path: IndexedPath, context: Context, anchor: Anchor, is
     if (argument.type === 'SpreadElement')
       return planner.quoted(argument.firstChild!, context, /^Optional/.test(path.type) ? conditional(anchor) : anchor);
     // Only the name of the parameter can tell whether such a text is a secret.
-    if (is(argument.node, 'StringLiteral') && !changing.has(key) && key !== 'get' && key !== 'has') return undefined;
+    if (is(argument.node, 'StringLiteral') && !changing.has(key) && key !== 'get' && key !== 'has' && !isUpsert(key)) return undefined;
     const position = args.slice(0, at).some(({ type }) => type === 'SpreadElement') ? 0 : at + 1;
     return planner.wrapped(
       argument,

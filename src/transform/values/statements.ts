@@ -5,10 +5,10 @@
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import type { SpotUse } from '../../model/facts/spots.ts';
-import { isUsing } from '../resources.ts';
 import { isOwnModule } from '../bindings.ts';
 import { isLoop } from '../paths.ts';
 import { takesName } from '../probePlaces.ts';
+import { isUsing } from '../resources.ts';
 import { targetOf } from '../state/writes.ts';
 import { is, type Node, type NodeOf } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath } from '../treeIndex.ts';

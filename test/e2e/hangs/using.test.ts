@@ -6,12 +6,13 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { nameOfTask } from '../../../src/analysis/waitGraph/describeWaits.ts';
 import { locksOf } from '../../../src/analysis/waitGraph/lockUses.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { isTimed } from '../../support/anySpeed.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
+import { isTimed } from '../../support/anySpeed.ts';
 import { type Form, programOf, scene } from '../../support/resourcePrograms.ts';
 import { seed } from '../../support/seed.ts';
 import { recordSource } from '../support/record.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 
 function findingsOf(trace: Trace): readonly string[] {
   return collectFindings(trace)
@@ -32,14 +33,23 @@ function waitsOf(trace: Trace): readonly string[] {
 
 function usesOfLocks(trace: Trace): readonly (readonly string[])[] {
   return locksOf(trace).map(({ uses }) =>
-    uses.map(({ source, kind, grantedNs, releasedNs }) => [trace.sources.line[source], kind, ...[grantedNs, releasedNs].map(Number.isFinite)].join()),
+    uses.map(({ source, kind, grantedNs, releasedNs }) =>
+      [trace.sources.line[source], kind, ...[grantedNs, releasedNs].map(Number.isFinite)].join(),
+    ),
   );
 }
 
 async function answersFor(name: string, source: string, options: readonly string[] = []) {
   const recorded = await recordSource(name, source, options);
   const { trace } = loadTrace(recorded.trace);
-  return { output: recorded.stdout + recorded.stderr, findings: findingsOf(trace), waits: waitsOf(trace), locks: usesOfLocks(trace) };
+  const steps = await runCliHere(recorded.cwd, 'steps', recorded.trace);
+  return {
+    steps: steps.stdout,
+    output: recorded.stdout + recorded.stderr,
+    findings: findingsOf(trace),
+    waits: waitsOf(trace),
+    locks: usesOfLocks(trace),
+  };
 }
 
 describe('random programs with locks and connections', () => {
@@ -48,7 +58,7 @@ describe('random programs with locks and connections', () => {
   it.each([
     ['app.mjs', '--level=full'],
     ['app.mts', '--variables'],
-  ])('have the same output, waits, locks and findings in both forms, as %s with %s @variant %#', async (name, option) => {
+  ])('have the same output, steps, waits, locks and findings in both forms, as %s with %s @variant %#', async (name, option) => {
     const answer = async (form: Form) => answersFor(name, programOf(await sampled, form), [option]);
     const [withUsing, withFinally] = await Promise.all([answer('using'), answer('finally')]);
     expect(withUsing).toEqual(withFinally);

@@ -9,7 +9,7 @@ import { pathInPackage } from '../../../src/model/packageName.ts';
 import { describeMemoryGrowth } from '../../../src/report/memoryGrowth.ts';
 import { realThresholds } from '../../support/anySpeed.ts';
 import { runCli } from '../../unit/cli/commandLine.ts';
-import { recordSource } from '../support/record.ts';
+import { record, recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder } from '../support/runs.ts';
 import { check, writeFiles, writeProject } from './project.ts';
@@ -227,4 +227,16 @@ describe('why after --deep', () => {
 
   it('does not take the write of another file for a lost update', async () =>
     expect(JSON.stringify(await why('app.mjs:13'))).not.toContain('lost update'));
+});
+
+it('records the packages whose names the program computes', async () => {
+  const files = {
+    'node_modules/chosen/index.js': 'let total = 0; exports.add = () => total++;',
+    'node_modules/joined/index.js': 'let total = 0; exports.add = () => total++;',
+    'app.mjs': `(await import(process.env.UNSET ? 'other' : 'chosen')).add();
+      const name = ['join', 'ed'].join('');
+      (await import(name)).add();`,
+  };
+  const { trace } = await record(['--deep', 'app.mjs'], { node: process.execPath, cwd: writeFiles(realpathSync(makeFolder()), files) });
+  expect(valueLogOf(loadTrace(trace).trace)!.files.join()).toMatch(/chosen.index\.js.*joined.index\.js/);
 });

@@ -399,3 +399,10 @@ it('doubts a search whose threads share memory', async () => {
   expect(doubts).toContainEqual(expect.stringContaining('The threads may share memory (app.cjs:1)'));
   expect(report.fitsAllOrders).toBe(false);
 });
+
+it('reports the columns of the source, and not those of the instrumented code', async () => {
+  const lines = ['let n = 1; setTimeout(() => { n *= 2; }, 1);', 'n += 0; setTimeout(() => { if (n === 1) process.exitCode = 1; }, 9);'];
+  const { order } = (await exploreAll(lines.join('\n'))).report.failure.story;
+  const columns = Array.from(JSON.stringify(order).matchAll(/"column":(\d+)/g), ([, column]) => Number(column));
+  expect(columns).toEqual(lines.toReversed().map((line) => line.indexOf('setTimeout') + 1));
+});

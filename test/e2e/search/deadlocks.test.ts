@@ -125,3 +125,51 @@ it('calls no valueOf of the program for the index of a lock, and records ranOutO
   expect(stderr).toContain('Error: 2 calls');
   expect(observationsOf(loadTrace(trace).trace, 'ranOutOfWork')).toHaveLength(1);
 });
+
+const searchAll = (code: string, ...options: string[]) =>
+  launchHere(makeFolder({ 'app.cjs': gate + code }), ['explore', '--all', '--no-timeline', ...options, 'app.cjs']);
+
+it.each([
+  [
+    'a function that util.throttle limits',
+    `const crawl = require('node:util').throttle(visit, 100, 1, { concurrency: 1 });
+    async function visit(depth) { if (depth === 0) await follow(); }
+    async function follow() { await crawl(1); }
+    crawl(0);`,
+  ],
+  [
+    'locks that using releases @variant',
+    `const guardOf = (gate) => ({ async lock() { await gate.acquire(); return { [Symbol.dispose]: gate.release.bind(gate) }; } });
+    async function swap(a, b) { using first = await a.lock(); using second = await b.lock(); }
+    const [left, right] = gates.map(guardOf);
+    swap(left, right); swap(right, left);`,
+  ],
+])('fails for a deadlock of %s', async (_, code) => {
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('Deadlock: ') });
+});
+
+it.each([
+  [
+    'another function releases',
+    'async function take() { await gates[0].acquire(); } const give = () => gates[0].release(); take(); take();',
+  ],
+  [
+    'a callback releases @variant',
+    'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);',
+  ],
+  [
+    'runs an unknown job @variant',
+    'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();',
+  ],
+])('says first that it has not checked a wait for a lock that %s', async (_, code) => {
+  const { stdout, code: exitCode } = await searchAll(code, '--fail-on=doubt');
+  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:19\./);
+  expect(stdout).not.toContain('All orders');
+  expect(exitCode).toBe(1);
+});
+
+it('has no doubt about a consumer that waits for its next item', async () => {
+  const code = `const jobs = { take: () => new Promise(() => {}) };
+    (async () => { for (;;) { const job = await jobs.take(); job.release(); } })();`;
+  expect(await searchAll(code, '--fail-on=doubt')).toMatchObject({ code: 0, stdout: expect.stringMatching(/^All orders were tried/) });
+});

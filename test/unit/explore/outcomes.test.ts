@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { outcomeOfRun } from '../../../src/explore/outcomeOfRun.ts';
-import { Outcomes } from '../../../src/explore/outcomes.ts';
+import { Outcomes, printedLines } from '../../../src/explore/outcomes.ts';
 import { classifyRun } from '../../../src/explore/run.ts';
 import { outcomeLines } from '../../../src/report/outcomeLines.ts';
 
@@ -57,4 +57,8 @@ it('shows only the lines in which long outputs differ', () => {
   const outcomeWith = (line) => ({ output: ['x'.repeat(400), line, 'end'], ending: 'passed', error: null, runs: 1, schedule: null });
   const texts = outcomeLines({ outcomes: ['a', 'b'].map(outcomeWith) }).map(({ text }) => text);
   expect(texts).toEqual(['Outcomes that were seen:', '1. prints … “a” …, and passes', '2. prints … “b” …, and passes']);
+});
+
+it('takes two warnings of Node.js for the same output, although they have different process ids', () => {
+  expect(printedLines('a\n(node:41) Warning: b\n')).toEqual(printedLines('a\n(node:4711) Warning: b\n'));
 });

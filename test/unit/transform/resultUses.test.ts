@@ -14,6 +14,7 @@ it.each([
   ['if ((await a()).name !== name) await b();', ''],
   ['return (await a()).rows[0];', 'copied rows 0-0'],
   ['const row = find.get(); await b(row.n * 2);', 'get computed n 2-2'],
+  ['const row = sql.get`SELECT n FROM c`; await b(row.n * 2);', 'get computed n 2-2'],
   ['if (await a()) { await b(); await c(1); } else await c(1);', 'tested  3-5, tested  7-7, tested  7-7, tested  9-9'],
   ['{ const row = await a(); } await b(row);', ''],
 ])('follows the first result in: %s', (body, expected) => {

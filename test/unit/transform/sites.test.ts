@@ -161,3 +161,8 @@ describe('transform, for the functions that use a buffer', () => {
     expect(transformed(source).sites.some(({ usesBuffer }) => usesBuffer)).toBe(expected);
   });
 });
+
+it.each(["import source code from './a.wasm';", "import defer * as later from './a.js';", "import.source('./a.wasm');"])(
+  'instruments a file with %s',
+  (statement) => expect(sitesOf(`${statement}\nasync function f() {}`)).toEqual(['2:1 async function f']),
+);

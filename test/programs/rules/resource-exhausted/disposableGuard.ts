@@ -1,4 +1,4 @@
-// A function requests a mutex whose disposable guard its caller holds. Node.js 22 has no `using`.
+// A function requests a mutex whose disposable guard its caller holds. Another function disposes the guard.
 let last: Promise<unknown> = Promise.resolve();
 const mutex = {
   lock() {
@@ -9,15 +9,19 @@ const mutex = {
   },
 };
 
+function finish(guard: Disposable): void {
+  guard[Symbol.dispose]();
+}
+
 async function audit(): Promise<void> {
   const guard = await mutex.lock();
-  guard[Symbol.dispose]();
+  finish(guard);
 }
 
 async function save(): Promise<void> {
   const guard = await mutex.lock(); // finds: resource-exhausted: save probably still holds the resource from mutex.lock(), …
   await audit();
-  guard[Symbol.dispose]();
+  finish(guard);
 }
 
 await save();
