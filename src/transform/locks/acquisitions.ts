@@ -90,13 +90,13 @@ function planFunction(
     }));
   let found: VariableUses | undefined;
   const variables = (): VariableUses => (found ??= findVariableUses(index, walk.tree));
-  const registrations = walk.source.includes('DisposableStack') ? findRegistrations(index.root, walk.tree) : [];
+  const registrations = findRegistrations(index.root, walk.tree);
   for (const awaited of index.awaits) {
     if (walk.isLibrary(awaited.node) || awaited.call.arguments.some((each) => is(each, 'ArrowFunctionExpression'))) continue;
     const call = describeCall(awaited.call, walk);
     const own = candidates.filter((each) => each.node !== call.node && isRelease(each, call, awaited.handle, walk));
     const releasing = own.map(({ node }) => node);
-    const disposer = walk.source.includes('using') ? disposerOf(awaited, releasing, registrations, walk.tree) : undefined;
+    const disposer = disposerOf(awaited, releasing, registrations, walk.tree);
     const isDisposedLock =
       disposer !== undefined && (own.some(({ method }) => releases(method, walk)) || takesLock(call, awaited.handle, walk));
     if (usesPool.test(call.method) && (isPool(call) || pools.has(ownerOf(call)))) planUse(call, walk);
@@ -152,7 +152,8 @@ function planDisposedLock(call: LockCall, { node, handle }: Awaited, own: readon
   if (path === null) return;
   const site = addLockSite(call, node, walk, disposer.isStack ? { releasesAll: true } : {});
   planRequest(call, node, site, path, 'lockGranted', walk);
-  entryOf(walk.disposedLocks, disposer.declarator, () => []).push(site);
+  if (is(disposer.node, 'CallExpression')) planProbe(disposer.node, 'lockReleased', site, '', walk);
+  else entryOf(walk.disposedLocks, disposer.node, () => []).push(site);
   const early = disposer.isStack ? [] : own.filter(({ isNested, isChained }) => !isNested && !isChained);
   for (const release of early) planProbe(release.node, 'lockReleased', site, '', walk);
 }

@@ -4,18 +4,23 @@
 //     stack.use(await mutex.lock());                                      `stack` is declared with `using`
 //     const release = await mutex.lock(); stack.defer(release);           also `stack.defer(() => release())`
 //     const client = await pool.connect(); stack.adopt(client, …);
+//     __addDisposableResource(env, await mutex.lock(), false);            a compiler has replaced `using`
 
 import { calleeName } from '../names.ts';
-import { closest, consumerOf, contains, type Path } from '../paths.ts';
+import { closest, contains, type Path } from '../paths.ts';
 import { isUsing } from '../resources.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import type { Awaited } from './functionIndex.ts';
 import { methodOf } from './lockCall.ts';
 
+/** The functions of TypeScript, esbuild and swc that add a resource to a list, and that dispose of that list. */
+const addsResource = /^(?:__addDisposableResource|__using|_ts_add_disposable_resource)$/;
+const disposesResources = /^(?:__disposeResources|__callDispose|_ts_dispose_resources)$/;
+
 export interface Disposer {
-  /** The variable that is declared with `using`. */
-  readonly declarator: Node;
+  /** The variable that is declared with `using`, or the call that a compiler has made of its disposal. */
+  readonly node: Node;
   readonly isStack: boolean;
 }
 
@@ -42,13 +47,13 @@ export function findRegistrations(root: IndexedPath, tree: TreeIndex): readonly 
 
 /** `releases`: the calls of the function that release what was awaited. */
 export function disposerOf(
-  { node, handle }: Awaited,
+  { node, consumer, handle }: Awaited,
   releases: readonly Node[],
   registrations: readonly Registration[],
   tree: TreeIndex,
 ): Disposer | undefined {
-  const consumer = consumerOf(tree.pathOf(node)!);
-  if (is(consumer.node, 'VariableDeclarator') && isUsing(consumer.parent!.node)) return { declarator: consumer.node, isStack: false };
+  if (is(consumer.node, 'VariableDeclarator') && isUsing(consumer.parent!.node)) return { node: consumer.node, isStack: false };
+  if (is(consumer.node, 'CallExpression') && addsResource.test(methodOf(consumer.node))) return compiledDisposerOf(consumer, tree);
 
   const registration = registrations.find(({ call }) => {
     const argument = call.arguments[0] && unwrap(call.arguments[0]);
@@ -57,7 +62,15 @@ export function disposerOf(
     const isHandle = is(argument, 'Identifier') && argument.name === handle;
     return isHandle || releases.some((release) => contains(argument, release));
   });
-  return registration && { declarator: registration.stack, isStack: true };
+  return registration && { node: registration.stack, isStack: true };
+}
+
+/** It is in the `finally` block of the innermost `try` statement. */
+function compiledDisposerOf(registration: Path, tree: TreeIndex): Disposer | undefined {
+  const statement = closest(registration, (node) => is(node, 'TryStatement'))?.node;
+  const finalizer = is(statement, 'TryStatement') && statement.finalizer ? tree.pathOf(statement.finalizer) : undefined;
+  const disposal = finalizer && inSubtree(tree.all('CallExpression'), finalizer).find(({ node }) => disposesResources.test(methodOf(node)));
+  return disposal && { node: disposal.node, isStack: true };
 }
 
 function createsStack({ init }: NodeOf<'VariableDeclarator'>): boolean {

@@ -1,13 +1,15 @@
 // Collects, for each function of a file, the syntax from which the uses of locks are recognized.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { consumerOf, isWait } from '../paths.ts';
+import { consumerOf, isWait, type Path } from '../paths.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 
 export interface Awaited {
   readonly node: NodeOf<'AwaitExpression' | 'YieldExpression'>;
   readonly call: CallNode;
+  /** What gets the result, such as a declarator or a call. */
+  readonly consumer: Path;
   /** The variable that gets the result; the last one of a pattern. Empty if there is none. */
   readonly handle: string;
   /** Whether the variable is declared here, so that other functions can't use it. */
@@ -36,9 +38,10 @@ export function indexFunctions(tree: TreeIndex): readonly FunctionIndex[] {
     const call = path.node.argument && unwrap(path.node.argument);
     if (path.isErased || !isWait(path) || !is(call, 'CallExpression')) continue;
     const root = path.owner ?? tree.root;
-    const parent = consumerOf(path).node;
+    const consumer = consumerOf(path);
+    const parent = consumer.node;
     const { awaits } = entryOf(functions, root, () => ({ root, awaits: [] }));
-    awaits.push({ node: path.node, call, handle: boundName(parent), isLocal: is(parent, 'VariableDeclarator') });
+    awaits.push({ node: path.node, call, consumer, handle: boundName(parent), isLocal: is(parent, 'VariableDeclarator') });
   }
   return [...functions.values()].sort((a, b) => a.root.order - b.root.order);
 }

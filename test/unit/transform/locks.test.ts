@@ -38,6 +38,16 @@ it.each([
 });
 
 it.each([
+  ['__addDisposableResource(list, await mutex.lock(), false)', '__disposeResources(list)'],
+  ['__using(list, await mutex.lock())', '__callDispose(list, error, hasError)'],
+])('follows a lock whose using was compiled to %s', (acquisition, disposal) => {
+  const source = `async function f() { try { const guard = ${acquisition}; } finally { ${disposal}; } }`;
+  const { edits } = transform({ source, fileName: 'a.mjs', format: 'module', typescript: false })!;
+  const codes = JSON.stringify(edits).matchAll(/\.l\([^,]+,(\d+)/g);
+  expect(Array.from(codes, ([, code]) => factProbes[Number(code)]).sort()).toEqual(['lockGranted', 'lockReleased', 'lockRequested']);
+});
+
+it.each([
   'items.acquire().then(() => consume());',
   'const libres = new Semaphore(0); await libres.acquire();',
   'await using file = await open(path);',
