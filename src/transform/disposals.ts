@@ -17,6 +17,7 @@ import { releaseStatement } from './locks/lockProbes.ts';
 import { isInCountedLoop, isInLoop } from './loops.ts';
 import { calledPackageOf } from './packageCallbacks.ts';
 import { isAwaitUsing, isUsing, resourceNames } from './resources.ts';
+import type { Code } from './sharedState/statementProbes.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { inSubtree } from './treeIndex.ts';
 import { isSynchronousGenerator, type Scope, type Walk } from './walk.ts';
@@ -86,7 +87,8 @@ export function visitFor(loop: NodeOf<'ForStatement'>, _parent: Node, scope: Sco
 
 function needsProbes(node: Declaration, scope: Scope, walk: Walk): boolean {
   if (!isUsing(node)) return false;
-  return node.declarations.some((each) => walk.disposedLocks.has(each)) || (scope.task !== null && canSuspendAfter(node, walk));
+  const isObserved = node.declarations.some((each) => walk.disposedLocks.has(each) || walk.disposalReads.has(each));
+  return isObserved || (scope.task !== null && canSuspendAfter(node, walk));
 }
 
 /** Whether the function can suspend while the resources of a declaration exist. Their disposal may then be the first code that it runs. */
@@ -112,8 +114,14 @@ function replaceKeywords({ start, declarations }: Declaration, { edits, source }
 /** `start` is the text before the inserted declarator. */
 function probeResource(declarator: Declarator, start: string, { at }: Disposal, scope: Scope, walk: Walk): void {
   const locks = walk.disposedLocks.get(declarator) ?? [];
-  const statements = [resumeStatement(scope, walk), ...locks.map(() => releaseStatement(walk))];
-  walk.edits.insert(at, `${start}${G}u${declarator.start}=${G}.U.s(${variableOf(declarator)},()=>{${statements.join(';')}})`, ...locks);
+  const before = beforeDisposal(declarator, scope, walk);
+  const statements = [before.text, ...locks.map(() => releaseStatement(walk))];
+  walk.edits.insert(
+    at,
+    `${start}${G}u${declarator.start}=${G}.U.s(${variableOf(declarator)},()=>{${statements.join(';')}})`,
+    ...before.sites,
+    ...locks,
+  );
 }
 
 function replaceResource(declarator: Declarator, disposal: Disposal, scope: Scope, walk: Walk): void {
@@ -121,10 +129,10 @@ function replaceResource(declarator: Declarator, disposal: Disposal, scope: Scop
   const locks = walk.disposedLocks.get(declarator) ?? [];
   const sites = task === null ? [] : [addWaitSite(declarator, disposal, scope, walk)];
   const suspend = (awaited: string): string => (task === null ? '' : `${walk.probes.open('s', task, '\0')}${awaited})`);
-  const before = `()=>{${resumeStatement(scope, walk)}}`;
+  const before = beforeDisposal(declarator, scope, walk);
   const after = `${G}v=>{${[...locks.map(() => releaseStatement(walk)), suspend(`${G}v`)].join(';')}}`;
-  const replacement = `${G}.U.a(${variableOf(declarator)},${before},${after})`;
-  walk.edits.insert(disposal.at, `;await using ${G}u${declarator.start}=${replacement};`, ...locks, ...sites);
+  const replacement = `${G}.U.a(${variableOf(declarator)},()=>{${before.text}},${after})`;
+  walk.edits.insert(disposal.at, `;await using ${G}u${declarator.start}=${replacement};`, ...before.sites, ...locks, ...sites);
   scope.suspensions++;
 
   // If all resources are null, nothing is disposed, but the block still awaits once.
@@ -146,6 +154,14 @@ function addWaitSite({ init }: Declarator, { declaration, owner }: Disposal, sco
     ...(isInLoop(walk.tree.pathOf(declaration)) && { isInLoop: true }),
     exitBlock: owner.end,
   });
+}
+
+function beforeDisposal(declarator: Declarator, scope: Scope, walk: Walk): Code {
+  const declaration = walk.tree.pathOf(declarator)!.parent!.node as Declaration;
+  // A module that never waits may be running inside of another task, so it must not resume the top-level code.
+  const resume = canSuspendAfter(declaration, walk) ? resumeStatement(scope, walk) : '';
+  const read = walk.disposalReads.get(declarator);
+  return read === undefined ? { text: resume, sites: [] } : { text: `${resume};${read.text}`, sites: read.sites };
 }
 
 function resumeStatement(scope: Scope, { probes }: Walk): string {

@@ -189,6 +189,7 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     instantProbes: new Set(),
     lockProbes: new Map(),
     disposedLocks: new Map(),
+    disposalReads: new Map(),
     wrappers: new Map(),
     bodyProbes: new Map(),
     onThrow: new Map(),

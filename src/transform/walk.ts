@@ -105,6 +105,8 @@ export interface Walk {
   readonly lockProbes: Map<Node, readonly LockProbe[]>;
   /** By variable that is declared with `using`: the sites of the locks that its disposal releases. */
   readonly disposedLocks: Map<Node, number[]>;
+  /** By such a variable, with `tracksAccesses`: the probe that reads it before its disposal. See values/. */
+  readonly disposalReads: Map<Node, Code>;
   /** By expression: the code around it, the outermost first. See instances/ and values/. */
   readonly wrappers: Map<Node, readonly Wrapper[]>;
   /** By function: the statements at the start and the end of its body, within those of its task. See values/. */

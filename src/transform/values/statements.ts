@@ -19,7 +19,7 @@ import { patternProbes } from './patternReads.ts';
 import { anchorAt } from './planner.ts';
 import { type Context, counter, type Draft, emptyDeclarator, joined, probe, unlessIdle } from './region.ts';
 import { formulaFacts, reachOf } from './tests.ts';
-import { bindingProbes, contextOfValue, targetsIn } from './variables.ts';
+import { bindingProbes, contextOfValue, planDisposalReads, targetsIn } from './variables.ts';
 
 /** By the type of a statement: the use of its expression. */
 const uses: Readonly<Record<string, SpotUse>> = {
@@ -104,6 +104,7 @@ function planDeclaration(path: IndexedPath, context: Context, recordsNames = tru
     const textAfter = (): string => (after.length === 0 ? '' : `,${declare(joined(after), 'a')}`);
     region.surround(declarator.node, textBefore, textAfter);
   }
+  planDisposalReads(path, context);
 }
 
 function planCatch(path: IndexedPath, { param, body }: NodeOf<'CatchClause'>, context: Context): void {
@@ -140,6 +141,7 @@ function planLoop(path: IndexedPath, context: Context): void {
   const hasCopies = is(declared, 'VariableDeclaration') && (left !== undefined || declared.kind !== 'var');
   if (init?.type === 'VariableDeclaration') planDeclaration(init, before, !hasCopies);
   else if (init) planner.wrapped(init, before);
+  if (left) planDisposalReads(left, before);
   const holder = right && planner.quoted(right, before, anchor, { use: 'iterated' });
   addBefore(path, joined(anchor.probes), context);
   walk.statements.add('before', path, region.code(`{let ${last}=${id},${counter}=${probe('N')}(\0);`));

@@ -4,9 +4,11 @@ import { globalScope, type SpotRole } from '../../model/facts/spots.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { closest, type Path } from '../paths.ts';
 import { canRead } from '../probePlaces.ts';
+import { isUsing } from '../resources.ts';
 import { bindingOf, scopeOf } from '../scopes.ts';
 import { keyOf } from '../state/writes.ts';
-import { is, isFunction, type Node } from '../syntax.ts';
+import { is, isFunction, type Node, type NodeOf } from '../syntax.ts';
+import { childrenOf, type IndexedPath } from '../treeIndex.ts';
 import { literalKey } from './describe.ts';
 import { type Context, type Facts, type LateText, peek } from './region.ts';
 import { isSecretName } from './secretNames.ts';
@@ -54,6 +56,18 @@ export function bindingProbes(role: SpotRole, pattern: Node, at: Path, facts: Fa
     const spot = context.region.add(role, target, variable.facts, extentOf(scopeOf(name, at), context), own, facts);
     return [peek(spot, context.id, `[${escapeNonAscii(name)}]`, variable.scope)];
   });
+}
+
+/** `explore --all` must see that a disposal uses its resource, because the method that it calls may have no probes. */
+export function planDisposalReads(declaration: IndexedPath, context: Context): void {
+  const { region, walk } = context;
+  if (!walk.tracksAccesses || !isUsing(declaration.node)) return;
+  for (const declarator of childrenOf(declaration)) {
+    const id = (declarator.node as NodeOf<'VariableDeclarator'>).id as NodeOf<'Identifier'>;
+    const { facts, scope } = variableAt(id.name, declarator, context);
+    const spot = region.add('variable', id, facts, { isSecret: isSecretName(id.name), consumer: { kind: 'unknown' } });
+    walk.disposalReads.set(declarator.node, region.code(peek(spot, context.id, `[${escapeNonAscii(id.name)}]`, scope)()));
+  }
 }
 
 function extentOf(block: Path | undefined, { walk: { lines } }: Context): Facts {

@@ -406,3 +406,15 @@ it('reports the columns of the source, and not those of the instrumented code', 
   const columns = Array.from(JSON.stringify(order).matchAll(/"column":(\d+)/g), ([, column]) => Number(column));
   expect(columns).toEqual(lines.toReversed().map((line) => line.indexOf('setTimeout') + 1));
 });
+
+it.each(['using', 'await using'])(
+  'tries a disposal by %s that has no probes both before and after a use of its resource @variant %#',
+  async (keywords) => {
+    const { outcomes, doubts } = await exploreAll(`${sleep}const door = { isClosed: false };
+    door[Symbol.dispose] = Reflect.set.bind(null, door, 'isClosed', true);
+    async function hold() { { ${keywords} held = door; await sleep(1); } await sleep(1); }
+    async function look() { await sleep(20); const seen = door.isClosed; await sleep(1); console.log(seen); }
+    hold(); look();`);
+    expect([outcomes, doubts]).toEqual([['false: passed', 'true: passed'], []]);
+  },
+);
