@@ -1,13 +1,15 @@
 // Collects, for each function of a file, the syntax from which the uses of locks are recognized.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { consumerOf, isWait } from '../paths.ts';
+import { consumerOf, isWait, type Path } from '../paths.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 
 export interface Awaited {
   readonly node: NodeOf<'AwaitExpression' | 'YieldExpression'>;
   readonly call: CallNode;
+  /** What gets the result, such as a declarator or a call. */
+  readonly consumer: Path;
   /** The variable that gets the result; the last one of a pattern. Empty if there is none. */
   readonly handle: string;
   /** Whether the variable is declared here, so that other functions can't use it. */
@@ -25,7 +27,7 @@ export interface FunctionIndex {
 export interface VariableUses {
   /** Variables that are arguments of a call. */
   readonly passed: Set<string>;
-  /** Variables that are returned, stored, or disposed of by `using`. */
+  /** Variables that are returned or stored. */
   readonly escaped: Set<string>;
 }
 
@@ -36,9 +38,10 @@ export function indexFunctions(tree: TreeIndex): readonly FunctionIndex[] {
     const call = path.node.argument && unwrap(path.node.argument);
     if (path.isErased || !isWait(path) || !is(call, 'CallExpression')) continue;
     const root = path.owner ?? tree.root;
-    const parent = consumerOf(path).node;
+    const consumer = consumerOf(path);
+    const parent = consumer.node;
     const { awaits } = entryOf(functions, root, () => ({ root, awaits: [] }));
-    awaits.push({ node: path.node, call, handle: boundName(parent), isLocal: is(parent, 'VariableDeclarator') });
+    awaits.push({ node: path.node, call, consumer, handle: boundName(parent), isLocal: is(parent, 'VariableDeclarator') });
   }
   return [...functions.values()].sort((a, b) => a.root.order - b.root.order);
 }
@@ -53,8 +56,6 @@ export function findVariableUses({ root }: FunctionIndex, tree: TreeIndex): Vari
       if (unwrap(parent.callee) !== node) uses.passed.add(node.name);
     } else if (isStored(node, parent)) uses.escaped.add(node.name);
   }
-  for (const { node, owner = tree.root } of inSubtree(tree.all('VariableDeclaration'), root))
-    if (owner === root && node.kind.includes('using')) for (const each of node.declarations) uses.escaped.add(boundName(each));
   return uses;
 }
 

@@ -1,5 +1,6 @@
 // Recognizes the expressions that read or write a place: a variable, a field, or an entry of a collection or a store.
 
+import { isUpsert } from '../../model/facts/spots.ts';
 import { startsWithWord, wordsOf } from '../../model/words.ts';
 import { consumerOf, type Path } from '../paths.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
@@ -46,6 +47,8 @@ const maxLength = 500;
 /** `['get', 'balance']` for `findBalanceById`. Nothing but its verb shows that a method reads or writes a store. */
 function meaningOf(method: string): readonly [verb: string | undefined, noun: string] {
   if (/^(?:add|delete|push)$/.test(method)) return [method, ''];
+  // What it inserts replaces nothing, so it counts only as a read.
+  if (isUpsert(method)) return ['get', ''];
   if (!meanings.has(method)) {
     const verb = /^[a-z]/.test(method) ? verbs.find((each) => startsWithWord(method, each)) : undefined;
     const rest = wordsOf(method)
@@ -113,6 +116,7 @@ export function inserts({ operator }: Pick<Write, 'operator'>): boolean {
 
 /** `email` in `get(email)`, and in `find((user) => user.email === email)`. */
 function searchKeys(call: NodeOf<'CallExpression'>): readonly Node[] {
+  if (isUpsert(lastNameOfNode(call.callee))) return call.arguments.slice(0, 1);
   const body = is(call.arguments[0], 'ArrowFunctionExpression') ? call.arguments[0].body : undefined;
   return is(body, 'BinaryExpression') && body.operator.startsWith('==') ? [body.right] : dataArguments(call);
 }

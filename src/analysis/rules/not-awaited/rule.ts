@@ -20,7 +20,7 @@ export const notAwaited: Rule = {
     'A call returned a promise that nothing awaited, and that had a consequence: the promise was used instead of its result, an error bypassed a `try` block, or the caller, its test or the process ended before the work was done. `forEach`, `filter` and event emitters never wait for an async callback. `return` without `await` leaves a `try` block immediately, and `await` does not wait for `pipe` or for a function that takes a callback.',
     'Add `await`. For an array, use `for … of` or `await Promise.all(items.map(…))`. If the call is meant to run in the background, write `void` before it or add a `catch` handler.',
     'A synchronous function may add a property to a promise and return it. A promise that is awaited later, also by the caller, is not reported. A call that only outlives its caller is not reported either, unless something else suggests a mistake. It gets a warning if it is the callback of an array method, if it failed, or if its caller prints that it is done. It gets information if the same function is awaited elsewhere. It also gets a warning if its name suggests a change (such as `save`), a setup that was missed (such as `connect`), or a pause (such as `sleep`).',
-    'The rule is silent for names that suggest background work (such as `start`, `track` or `saveLater`) unless it failed or was cut off, and for the data of a `socket`. A `finally` block counts if it has a call such as `release` or `close`, or resets a flag or counter that the function raised before `try`, unless that is about the synchronous part of a call (such as `isBatching`). In a test that passes, a pending call counts only if it is an assertion or is named like a change.',
+    'The rule is silent for names that suggest background work (such as `start`, `track` or `saveLater`) unless it failed or was cut off, and for the data of a `socket`. A `finally` block counts if it has a call such as `release` or `close`, or resets a flag or counter that the function raised before `try`, unless that is about the synchronous part of a call (such as `isBatching`). A resource of `using` counts if the returned call uses it, or if it is a lock. In a test that passes, a pending call counts only if it is an assertion or is named like a change.',
     'The rule needs level `full` and a recording without gaps. It checks the first 1,000 calls at each location, and under a debugger only inline array callbacks and awaits without a promise. In synchronous functions other than request handlers, tests and those that call `process.exit`, it checks only calls of async functions from the same file. It sees a destructured promise if all variables are undefined, or if both functions are async functions of your own code.',
   ].join('\n\n'),
   severity: 'warning',
@@ -72,6 +72,7 @@ const messages: Record<Consequence, (name: string, caller: TranslatableText | st
   predicateResult: (name) => translatableText('{0} returns a promise, which the array method tests instead of the result.', name),
   noPromise: (name) => translatableText('{0} returns no promise, so await did not wait for it to finish.', name),
   cleanedUp: (name) => translatableText('{0} is returned without await, so the finally block ran before it had finished.', name),
+  disposed: (name) => translatableText('{0} is returned without await, so using disposed the resource before it had finished.', name),
   notReturned: (name) => translatableText('The callback does not return the promise of {0}, so nothing waited for it.', name),
   listener: (name) =>
     translatableText('{0} does not await its listener: the program reached its end while the listener was still waiting.', name),
@@ -97,6 +98,7 @@ const suggestions: Record<UnawaitedCall['use'], Rule['suggestion']> = {
   'not returned': translatableText('Add return.'),
   'returned in try': returnAwait,
   'returned before cleanup': returnAwait,
+  'returned before disposal': returnAwait,
   'awaited callback API': translatableText(
     'Use a version that returns a promise, such as pipeline from node:stream/promises, events.once or util.promisify.',
   ),

@@ -1,9 +1,11 @@
 // The probes that instrumented source calls: their interface, and the global that holds them.
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
+import type { FindOriginalColumn } from '../../../model/source/columnEdits.ts';
 import type { StateProbes } from '../sharedState/stateProbes.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import type { CallbackProbes } from './callbackProbes.ts';
+import { disposalProbes } from './disposalProbes.ts';
 
 /** Task id of a thread's top-level code. */
 export const rootTask = 1;
@@ -59,6 +61,8 @@ export interface Probes extends StateProbes, CallbackProbes {
   readonly n?: object;
   /** Only with `--variables`: see values/valueProbes.ts. */
   readonly V?: object;
+  /** For the scheduler, which reads the stacks of instrumented code. */
+  readonly originalColumn?: FindOriginalColumn;
   /** Task id of the thread's top-level code, which has no variable for it. */
   readonly m: typeof rootTask;
 }
@@ -72,7 +76,7 @@ export interface GeneratorProbes extends Pick<Probes, 's' | 'f' | 'y' | 't' | 'x
 
 /** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */
 export function installProbes(probes: Probes, v: ((code: string) => string) | undefined): void {
-  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v, D: createDriver(probes) }) });
+  Object.defineProperty(globalThis, runtimeGlobal, { value: Object.freeze({ ...probes, v, D: createDriver(probes), U: disposalProbes }) });
 }
 
 type StateMachine = Required<Pick<Iterator<unknown, unknown, unknown>, 'next' | 'throw'>>;
