@@ -1,7 +1,6 @@
 // Maps errors to the exit code and the message of the command line.
 
 import { type HostCode, HostError } from '../host/errors.ts';
-import { nodeRange } from '../host/nodes/nodeVersion.ts';
 import { UsageError } from '../host/options/usageError.ts';
 import { TraceFormatError } from '../model/errors.ts';
 import { ConsentError } from '../model/schedule/consent.ts';
@@ -37,7 +36,7 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
 const advice: Readonly<Partial<Record<HostCode | TraceFormatError['code'], string>>> = {
   NODE_NOT_USABLE: '; choose another one with --node PATH',
   COPY_UNUSABLE: '; use --in-place to run in the folder itself',
-  NODE_MISSING: `; install Node.js ${nodeRange}`,
+  NODE_MISSING: '; install Node.js 26 or newer',
   TRACER_MISSING: '; reinstall trace-concurrency',
   TRACE_VERSION_NEWER: '; open it with a newer trace-concurrency',
   TRACE_TOO_MANY_THREADS: '; record fewer workers and processes, or only the end of the run with --keep',

@@ -1,7 +1,7 @@
 // Entry point of the command line: selects the subcommand and maps errors to exit codes.
-// A Node.js that is too old also runs it, up to the point where the subcommand would start.
+// A Node.js that is too old also runs it, to print the help, the version, or the error that names the version it needs.
 
-import { describeSystemError } from '../host/errors.ts';
+import { describeSystemError, HostError } from '../host/errors.ts';
 import { canBeTraced } from '../host/nodes/nodeVersion.ts';
 import { parseOptions } from '../host/options/parseOptions.ts';
 import { UsageError } from '../host/options/usageError.ts';
@@ -10,7 +10,6 @@ import { suggest } from '../model/texts/suggest.ts';
 import { exitCodes, failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { type Installation, installationIn } from './installation.ts';
-import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNode.ts';
 import { findMode, namesIn, type Subcommand } from './subcommand.ts';
 import { printable } from './terminal/printable.ts';
 
@@ -91,9 +90,9 @@ async function runSubcommandWith(
   if (subcommand.modes && args[0]?.startsWith('--') && args[1] === '--help') return printHelp([args[0].slice(2)]);
   const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional ?? false);
   if (parsed.flags.has('help')) return printHelp(namesIn(parsed));
-  if (!canBeTraced(process.versions.node)) return continueWithSupportedNode(parsed, installation);
+  if (!canBeTraced(process.versions.node)) throw new HostError('NODE_MISSING', `Node.js ${process.versions.node} is not supported`);
   process.on('exit', saveCode);
-  await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);
+  await subcommand.run(parsed, installation);
 }
 
 function runWithoutSubcommand(first: string | undefined, installation: Installation): void {

@@ -1,5 +1,4 @@
-// Installs the last commit as a user does, with the npm that has started this test. Then starts the command with a real Node.js 20,
-// so that it downloads a real Node.js.
+// Installs the last commit as a user does, with the npm that has started this test. Also starts the command with a real Node.js 20.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -9,7 +8,6 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { ensureNode } from '../../scripts/installing/ensureNodes.mjs';
-import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
 import { checkLibraryExamples } from '../support/libraryExamples.ts';
 import { attempt, type Soak } from './soak.ts';
 
@@ -54,12 +52,10 @@ async function prepare(): Promise<void> {
   );
 }
 
-/** Returns the first line of stderr. */
-async function expectTrace(cwd: string, command: string, ...args: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await runWithOldNode(cwd, inFolder(command), 'run', ...args, inFolder('app.ts'));
-  assert.equal(stdout, `${nodeBuild!.version}\n`);
+async function expectTrace(cwd: string, command: string, ...args: readonly string[]): Promise<void> {
+  const { stdout, stderr } = await run(cwd, inFolder(command), 'run', ...args, inFolder('app.ts'));
+  assert.equal(stdout, `${process.versions.node}\n`);
   assert.match(stderr, /^Exit code 0 .*\nTrace /m);
-  return stderr.split('\n', 1)[0]!;
 }
 
 async function packFreshClone(): Promise<string> {
@@ -77,16 +73,12 @@ async function followReadme(): Promise<void> {
   assert.match((await run('readme', 'npm', 'start')).stdout, /Open the timeline in a browser/);
 }
 
-async function downloadTwiceAtOnce(): Promise<void> {
-  const lines = await Promise.all(['a', 'b'].map((cwd) => expectTrace(cwd, 'packed/node_modules/.bin/trace-concurrency')));
-  assert.match(lines.join('\n'), /Downloading/);
-  assert.equal(readdirSync(inFolder('.cache/trace-concurrency/node')).length, 1);
-}
-
 async function installGlobally(): Promise<void> {
   await run('.', 'npm', 'install', '--global', '--prefix', inFolder('global'), url);
   assert.deepEqual(readdirSync(inFolder('global/bin')), ['trace-concurrency']);
-  assert.match(await expectTrace('.', 'global/bin/trace-concurrency', '--', 'node'), /Using Node\.js/);
+  await expectTrace('.', 'global/bin/trace-concurrency', '--', 'node');
+  const refused = runWithOldNode('.', inFolder('global/bin/trace-concurrency'), 'run', inFolder('app.ts'));
+  await assert.rejects(refused, { code: 125, stderr: /^trace-concurrency: Node\.js 20\..* install Node\.js 26 or newer\n$/ });
 }
 
 async function installLocally(): Promise<void> {
@@ -94,7 +86,7 @@ async function installLocally(): Promise<void> {
   writeFileSync(inFolder('local/package.json'), '{}');
   await run('local', 'npm', 'install', url);
   assert.deepEqual(readdirSync(inFolder('local/node_modules/.bin')), ['trace-concurrency']);
-  assert.match(await expectTrace('local', 'local/node_modules/.bin/trace-concurrency'), /Using Node\.js/);
+  await expectTrace('local', 'local/node_modules/.bin/trace-concurrency');
   const { stdout, stderr } = await runWithOldNode(
     'local',
     'node',
@@ -112,7 +104,6 @@ export const soak: Soak = async function* () {
     await prepare();
     yield await attempt('npm pack in a fresh clone needs no test tools', packFreshClone);
     yield await attempt('npm ci and npm start work in a fresh clone', followReadme);
-    yield await attempt('two commands download Node.js at once', downloadTwiceAtOnce);
     yield await attempt('a global installation from Git traces a command', installGlobally);
     yield await attempt('a local installation from Git traces a program', installLocally);
     for (const project of ['packed', 'local'])

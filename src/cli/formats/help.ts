@@ -3,9 +3,11 @@
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { explainTrace } from '../help.ts';
 
-export const exportHelp: string = `Usage: trace-concurrency export [TRACE] --format FORMAT -o FILE
+export const exportHelp: string = `Usage: trace-concurrency export [TRACE] [--format FORMAT] -o FILE
 
-Converts a trace to another format.
+Converts a trace to another format. Without --format, the extension of FILE
+chooses it, in the order of the list below:
+${exportFormats.map(({ extension }) => `.${extension}`).join(' ')}
 
 ${explainTrace}
 
@@ -21,7 +23,7 @@ ${exportFormats.map(({ name, description }) => `  --format ${name.length > 8 ? `
   --invariants FILE With svg and mermaid: mark where these are violated
   --with-output     With svg and mermaid: show what each node has printed
   --with-clocks     With svg: write the vector clock below each event
-  --variables       Include the values that "run --variables" has recorded: all
+  --variables       Disclose the values that "run --variables" has recorded: all
                     in html and ndjson, the inputs of calls in otlp and chrome
 
 If a run is very long, an HTML file has its end, and other formats need a time

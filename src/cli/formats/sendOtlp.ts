@@ -1,5 +1,6 @@
 // Sends spans to a receiver of OTLP/HTTP, as protobuf with gzip, with the retries that the specification prescribes.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { objectIn, textIn } from '../../interchange/import/jsonObjects.ts';
 import type { OtlpBatch } from '../../interchange/otlp.ts';
@@ -60,7 +61,7 @@ async function postWithRetries(body: Uint8Array<ArrayBuffer>, receiver: Receiver
     const delayMs = answer.afterMs ?? firstDelayMs * 2 ** (attempts - 1) * (0.8 + 0.4 * Math.random());
     if (delayMs > maxDelayMs) return { ...answer, problem: `${answer.problem}; it asks to wait ${Math.round(delayMs / 1000)} s` };
     if (attempts === maxAttempts) return { ...answer, problem: `${answer.problem}, after ${attempts} attempts` };
-    await (receiver.wait?.(delayMs) ?? new Promise((resume) => setTimeout(resume, delayMs)));
+    await (receiver.wait?.(delayMs) ?? sleep(delayMs));
   }
 }
 

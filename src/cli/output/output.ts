@@ -1,6 +1,7 @@
 // Writes an export to a file, atomically, or to standard output.
 
 import { statSync, writeSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { reportAsUnwritable } from '../../host/errors.ts';
 import { openAtomicFile } from '../../host/files/atomicFile.ts';
 import { UsageError } from '../../host/options/usageError.ts';
@@ -52,7 +53,7 @@ async function writeAll(bytes: Uint8Array): Promise<void> {
     } catch (error) {
       // The pipe is full and non-blocking. Wait for its reader.
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
-      await new Promise((resume) => setTimeout(resume, 5));
+      await sleep(5);
     }
   }
 }

@@ -8,7 +8,6 @@ import { duplicateMode } from '../explore/modes/duplicate.ts';
 import { faultsMode } from '../explore/modes/faults.ts';
 import { stepMode } from '../explore/modes/step.ts';
 import type { Installation } from '../installation.ts';
-import { switchedFlag } from '../nodes/switchNode.ts';
 import { findMode, namesIn, type Subcommand } from '../subcommand.ts';
 
 /** `--step` comes before `--faults`, because it accepts that option. */
@@ -23,7 +22,7 @@ export const exploreSubcommand: Subcommand = {
 };
 
 function explore(parsed: ParsedOptions, installation: Installation): void | Promise<void> {
-  const given = namesIn(parsed).filter((name) => name !== switchedFlag);
+  const given = namesIn(parsed);
   const [flag, mode] = findMode(exploreSubcommand, given) ?? [null, delaysMode];
   const stray = given.find((name) => !(name in mode.options));
   if (stray !== undefined) throw new UsageError(flag === null ? describeMissingMode(stray) : `--${stray} can't be used with --${flag}`);

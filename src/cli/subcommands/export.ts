@@ -1,5 +1,6 @@
 // `trace-concurrency export`: converts a trace to another format.
 
+import { extname } from 'node:path';
 import { checkInvariants } from '../../analysis/nodes/checkInvariants.ts';
 import { inAllThreads, samplesIn } from '../../analysis/time/computedFunctions.ts';
 import { exportCpuProfile } from '../../analysis/time/cpuProfile.ts';
@@ -116,7 +117,7 @@ function diagramText(
 
 async function exportTrace(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const trace = traceArgument(parsed.positionals);
-  const format = parseFormat(parsed.values.get('format'));
+  const format = formatOf(parsed);
   const out = parsed.values.get('out');
   const range = parseTimeRange(parsed);
   const url = readOtlpUrl(parsed);
@@ -137,9 +138,13 @@ async function exportTrace(parsed: ParsedOptions, installation: Installation): P
   }
 }
 
-function parseFormat(name: string | undefined): ExportFormatName {
+/** The value of `--format`, or else the format that has the extension of the output file. */
+function formatOf({ values }: ParsedOptions): ExportFormatName {
   const names = exportFormats.map((known) => known.name);
-  if (name === undefined) throw new UsageError(`expected a format: --format ${names.join('|')}`);
+  const fileExtension = extname(values.get('out') ?? '').toLowerCase();
+  const name = values.get('format') ?? exportFormats.find(({ extension }) => `.${extension}` === fileExtension)?.name;
+  if (name === undefined)
+    throw new UsageError(`expected a format: --format ${names.join('|')}, or an output file such as -o timeline.html`);
   const format = exportFormats.find((known) => known.name === name);
   if (format !== undefined) return format.name;
   const near = suggest(name, names);
@@ -176,7 +181,7 @@ function loadPart(path: string, range: TimeRange, parsed: ParsedOptions, prefers
   });
   warnOfDamage(path, damage);
   if (damage === null) warnOfUnreadRecords(path, trace.header);
-  return traceToShare(trace, parsed, privateData[parseFormat(parsed.values.get('format'))] ?? []);
+  return traceToShare(trace, parsed, privateData[formatOf(parsed)] ?? []);
 }
 
 async function* pageParts(

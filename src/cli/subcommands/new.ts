@@ -18,11 +18,7 @@ import { showPath } from '../terminal/style.ts';
 export const templatesSubcommand: Subcommand = {
   help: templatesHelp,
   options: {},
-  run(_parsed, installation) {
-    const templates = readCatalog(installation.templates);
-    const width = Math.max(...templates.map(({ id }) => id.length));
-    for (const { id, description } of templates) process.stdout.write(`${id.padEnd(width)}  ${description}\n`);
-  },
+  run: (_parsed, installation) => listTemplates(installation),
 };
 
 export const newSubcommand: Subcommand = { help: newHelp, options: { name: 'value', 'no-install': 'flag' }, run: createFromTemplate };
@@ -34,10 +30,17 @@ const nameProblems: Readonly<Record<NameProblem, string>> = {
   characters: 'contains characters that npm does not allow',
 };
 
+function listTemplates(installation: Installation): void {
+  const templates = readCatalog(installation.templates);
+  const width = Math.max(...templates.map(({ id }) => id.length));
+  for (const { id, description } of templates) process.stdout.write(`${id.padEnd(width)}  ${description}\n`);
+}
+
 async function createFromTemplate(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const [id, folder, ...more] = parsed.positionals;
-  if (id === undefined || folder === undefined || more.length > 0)
-    throw new UsageError(`expected a template and a folder, found ${parsed.positionals.join(' ') || 'nothing'}`);
+  if (id === undefined) return listTemplates(installation);
+  if (folder === undefined || more.length > 0)
+    throw new UsageError(`expected a template and a folder, found ${parsed.positionals.join(' ')}`);
   const template = findTemplate(readCatalog(installation.templates), id);
   const name = parsed.values.get('name') ?? suggestName(basename(resolve(folder)));
   const problem = nameProblem(name);

@@ -27,7 +27,6 @@ import { readStoreOptions, withStoreDefaults } from '../arguments/storeOptions.t
 import { failureOf } from '../exitCodes.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import type { Installation } from '../installation.ts';
-import { switchedFlag } from '../nodes/switchNode.ts';
 import { writeOutput } from '../output/output.ts';
 import { runHelp } from '../recordingHelp.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -94,7 +93,6 @@ function createRequest(parsed: ParsedOptions, installation: Installation): RunRe
     ...readProgramWithVariables(parsed),
     out: parsed.values.get('out'),
     ...readRecordingOptions(withStoreDefaults(parsed)),
-    replacesOldNode: parsed.flags.has(switchedFlag),
     saving: {
       ...printSaves(parsed.flags.has('quiet')),
       startUploads: withOtlp(readOtlpUrl(parsed), dist, uploadsTo(readStoreOptions(parsed), dist)),

@@ -184,7 +184,7 @@ function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colo
   return [
     `${colors.heading('Trace')}     ${showPath(trace)}${size}`,
     page === null
-      ? colors.dim(`Timeline  ${commandOn(trace, 'export', '--format', 'html', '-o', 'timeline.html')}`)
+      ? colors.dim(`Timeline  ${commandOn(trace, 'export', '-o', 'timeline.html')}`)
       : `${colors.heading('Timeline')}  ${showPath(page)}`,
   ];
 }

@@ -1,6 +1,7 @@
 // The run that the command line records while it replays a failure under the debugger.
 
 import { existsSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import type { DebuggedRun } from '../debug/debugRuns.ts';
@@ -45,19 +46,15 @@ export class DebuggedReplay implements DebuggedRun {
   }
 
   async #awaitStart(): Promise<boolean> {
-    for (; ; await pause()) {
+    for (; ; await sleep(pollMs)) {
       this.runId = readRunAt(this.file)?.manifest?.runId ?? '';
       if (this.runId !== '' || Date.now() >= this.#sessionEndMs) return this.runId !== '';
     }
   }
 
   async #awaitEnd(isStarted: boolean): Promise<RunEnd> {
-    while (isStarted && !existsSync(this.file) && Date.now() < this.#sessionEndMs + packTimeoutMs) await pause();
+    while (isStarted && !existsSync(this.file) && Date.now() < this.#sessionEndMs + packTimeoutMs) await sleep(pollMs);
     const ended = readRunAt(this.file)?.manifest?.ended;
     return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
   }
-}
-
-function pause(): Promise<void> {
-  return new Promise((resume) => setTimeout(resume, pollMs));
 }

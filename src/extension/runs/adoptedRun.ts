@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Announcement } from '../../host/auto/autoRecording.ts';
 import { writeAnnouncement } from '../../host/auto/inbox.ts';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
@@ -56,7 +57,7 @@ export class AdoptedRun implements ActiveRun {
   }
 
   async #awaitEnd(path: string, adopter: number): Promise<RunEnd> {
-    while (isRunning(adopter)) await new Promise((resume) => setTimeout(resume, pollMs));
+    while (isRunning(adopter)) await sleep(pollMs);
     removeOwn(path);
     const ended = readRunAt(this.file)?.manifest?.ended;
     return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };

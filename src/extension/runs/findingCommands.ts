@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { basename } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import type { Overview, SourceRange } from '../../protocol/timelineSource.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
@@ -139,7 +140,7 @@ const progressDelayMs = 1000;
 /** Waits for `analysis`. If it takes long, shows progress and lets the user cancel it. */
 async function showProgress(analysis: Promise<void>, stop: () => void): Promise<'done' | 'cancelled'> {
   const done = analysis.then((): 'done' => 'done');
-  const first = await Promise.race([done, new Promise<'late'>((resolve) => setTimeout(() => resolve('late'), progressDelayMs))]);
+  const first = await Promise.race([done, sleep(progressDelayMs, 'late' as const)]);
   if (first === 'done') return first;
   return withCancelableProgress(vscode.l10n.t('Analyzing the trace'), (signal) => {
     signal.addEventListener('abort', stop);
@@ -182,7 +183,7 @@ async function functionAround(document: vscode.TextDocument, line: number): Prom
     'vscode.executeDocumentSymbolProvider',
     document.uri,
   );
-  const symbols = await Promise.race([request, new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), timeoutMs))]);
+  const symbols = await Promise.race([request, sleep(timeoutMs, undefined)]);
   let found: vscode.Range | null = null;
   const visit = (symbol: vscode.DocumentSymbol | vscode.SymbolInformation): void => {
     const range = 'range' in symbol ? symbol.range : symbol.location.range;

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import type { NodeInUse } from '../../host/nodes/nodeVersion.ts';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
@@ -160,7 +161,7 @@ export class LaunchedRun implements ActiveRun {
         idleTerminals.set(this.#terminal, identityOf(this.program));
         return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
       }
-      await new Promise((resume) => setTimeout(resume, pollMs));
+      await sleep(pollMs);
     }
   }
 

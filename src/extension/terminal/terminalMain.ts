@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, fstatSync, futimesSync, readFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { lifelineVariable } from '../../host/launch/lifeline.ts';
 import { isRunning } from '../../host/runFolder/writers.ts';
 import { replaceText } from '../../host/system/fileEntries.ts';
@@ -63,7 +64,7 @@ function endRun(): void {
 
 /** Resolves to an empty text if there are no findings. */
 async function takeFindings(file: string): Promise<string> {
-  while (!existsSync(file) && isRunning(run.parentPid)) await new Promise((resume) => setTimeout(resume, pollMs));
+  while (!existsSync(file) && isRunning(run.parentPid)) await sleep(pollMs);
   const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
   removeOwn(dirname(file));
   return text;

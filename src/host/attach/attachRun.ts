@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { detachFileName, type LaunchContract, launchVariable, runtimeGlobal } from '../../model/contract/launch.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { describeSystemError } from '../errors.ts';
@@ -66,7 +67,7 @@ async function loadTracer(target: NodeProcess, contract: LaunchContract, waiting
   await runInProcess(target, loadingCode(contract, resultFile), waiting);
   writeFileSync(resultFile, '', { flag: 'wx' });
   for (const endMs = performance.now() + timeoutMs; performance.now() < endMs;) {
-    await new Promise((resume) => setTimeout(resume, pollMs));
+    await sleep(pollMs);
     const result = readFileSync(resultFile, 'utf8');
     if (result === success) return;
     if (result !== '') throw new Error(result);

@@ -4,6 +4,7 @@
 // again, the process has ended, or the user gives up.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { addressOf } from '../../model/schedule/servers.ts';
 import { isAlive } from '../runFolder/writers.ts';
 import { signalProcess } from '../system/processes.ts';
@@ -138,10 +139,6 @@ class Visit {
       await sleep(pollMs);
     }
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resume) => setTimeout(resume, ms));
 }
 
 function nameOf({ host, port }: Address): string {

@@ -1,5 +1,6 @@
 // The life of a cluster: starts its commands and then its client, follows the user's requests, and ends all of them together.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, NodeAction } from '../../model/contract/cluster.ts';
 import type { Ending } from '../system/endings.ts';
 import { GracePeriod, graceMs } from '../system/gracePeriod.ts';
@@ -108,7 +109,7 @@ export class RunningCluster {
     const { output } = this.#options;
     let waitedMs = 0;
     while (waitedMs < graceMs && (output.backlog('stdout') ?? output.backlog('stderr')) !== null) {
-      await new Promise((wake) => setTimeout(wake, pollMs));
+      await sleep(pollMs);
       if (this.#signal !== null) waitedMs += pollMs;
     }
   }

@@ -2,6 +2,7 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { snapshotRequestName, snapshotSignal, takenSuffix } from '../../model/contract/holders.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { liveWriters } from '../runFolder/writers.ts';
@@ -26,7 +27,7 @@ async function request(file: string, pid: number): Promise<void> {
     const startMs = performance.now();
     const isWaiting = (path: string, limitMs: number): boolean => existsSync(path) && performance.now() - startMs < limitMs;
     while (isWaiting(file, maxStartMs) || (isWaiting(file + takenSuffix, maxMs) && valueOrNull(() => process.kill(pid, 0)) !== null))
-      await new Promise((resume) => setTimeout(resume, pollMs));
+      await sleep(pollMs);
   }
   valueOrNull(() => removeOwn(file));
 }

@@ -1,6 +1,8 @@
 // The lifeline of a run: a pipe whose other end only the starter of the run holds. The pipe closes when the starter exits,
 // even if it was killed.
 
+import { setTimeout as sleep } from 'node:timers/promises';
+
 /**
  * The environment variable with the file descriptor of the pipe. The extension and the library set it. A run that was started from a
  * shell may outlive the shell on purpose.
@@ -48,8 +50,7 @@ export async function takeLifeline(environment: NodeJS.ProcessEnv): Promise<Life
   return {
     cut,
     async isCut(graceMs) {
-      const late = new Promise<void>((done) => setTimeout(done, graceMs));
-      await Promise.race([cut, late]);
+      await Promise.race([cut, sleep(graceMs)]);
       await new Promise((turn) => setImmediate(turn));
       return isCut;
     },

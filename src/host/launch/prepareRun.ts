@@ -32,15 +32,7 @@ export interface RecordingOptions
     ChosenFields,
     Pick<
       LaunchContract,
-      | 'isDebugged'
-      | 'isDeep'
-      | 'isSurvey'
-      | 'takesHeapSnapshot'
-      | 'replacesTool'
-      | 'replacesOldNode'
-      | 'thresholds'
-      | 'includedPaths'
-      | 'tracksAccesses'
+      'isDebugged' | 'isDeep' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'thresholds' | 'includedPaths' | 'tracksAccesses'
     > {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
@@ -122,7 +114,6 @@ export function prepareRun(
       ? { takesHeapSnapshot: true }
       : {}),
     ...(options.replacesTool === true ? { replacesTool: true } : {}),
-    ...(options.replacesOldNode === true ? { replacesOldNode: true } : {}),
   };
   return { manifest, contract };
 }

@@ -1,6 +1,7 @@
 // Forwards the signals that only this process has got to the program.
 // The shell of groupWitness.ts tells which those are. Without `/bin/sh`, a signal to the group can reach the program twice.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { consoleSignals, readStat } from '../system/processes.ts';
 import { GroupWitness } from './groupWitness.ts';
@@ -8,7 +9,7 @@ import { GroupWitness } from './groupWitness.ts';
 /** Signals that a terminal sends to its whole foreground group, which includes the program. */
 const terminalSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGQUIT', 'SIGHUP'];
 /** Includes SIGUSR1, which would otherwise start the debugger in this process instead of the program. */
-export const programSignals: readonly NodeJS.Signals[] = [
+const programSignals: readonly NodeJS.Signals[] = [
   ...new Set([...terminalSignals, 'SIGTERM', 'SIGUSR1', 'SIGUSR2', 'SIGALRM', ...consoleSignals] as const),
 ];
 
@@ -23,12 +24,11 @@ export interface SignalTarget {
 }
 
 interface ForwardingOptions {
-  readonly signals?: readonly NodeJS.Signals[];
   /** Ends a program on Windows that does not share the console of this process. */
   readonly onConsoleSignal?: (() => unknown) | undefined;
   /**
    * Whether to forward a signal as soon as it is known that the group has not got it, without waiting for a later copy. That is right if
-   * the signal ends the program, which must not run on meanwhile, or if the program is a launcher that does this waiting itself.
+   * the signal ends the program, which must not run on meanwhile.
    */
   readonly isUrgent?: (signal: NodeJS.Signals) => boolean;
 }
@@ -49,12 +49,11 @@ export class SignalForwarding {
 
   /** @param program - a child process that has just been started in the group of this process */
   constructor(program: SignalTarget, options: ForwardingOptions = {}) {
-    const { signals = programSignals } = options;
     this.#options = options;
     this.#program = program;
-    this.#listeners = new Map(signals.map((signal) => [signal, () => this.#onOwnSignal(signal)]));
+    this.#listeners = new Map(programSignals.map((signal) => [signal, () => this.#onOwnSignal(signal)]));
     for (const [signal, listener] of this.#listeners) listen(signal, listener);
-    this.#witness = new GroupWitness(signals, (signal) => this.#onGroupSignal(signal));
+    this.#witness = new GroupWitness(programSignals, (signal) => this.#onGroupSignal(signal));
   }
 
   /** From now on, the signals are ignored. */
@@ -83,7 +82,7 @@ export class SignalForwarding {
     if (this.#recent.includes(signal)) return;
     const received = { signal };
     this.#undecided.add(received);
-    if (this.#options.isUrgent?.(signal) !== true) await new Promise((resume) => setTimeout(resume, sameSignalMs));
+    if (this.#options.isUrgent?.(signal) !== true) await sleep(sameSignalMs);
     await this.#witness.catchUp();
     if (this.#undecided.delete(received)) this.#program.kill(signal);
   }

@@ -14,7 +14,7 @@ import type { NodeBuild } from './nodeBuilds.ts';
 import { askNodeVersion, type NodeInUse } from './nodeVersion.ts';
 import { type NpmRequest, runNpm } from './runNpm.ts';
 
-export const noDownloadVariable = 'TRACE_CONCURRENCY_NO_DOWNLOAD';
+const noDownloadVariable = 'TRACE_CONCURRENCY_NO_DOWNLOAD';
 /** The subfolder of the cache folder. It has a folder for each build, and one for each download in progress. */
 export const downloadsName = 'node';
 
@@ -26,7 +26,7 @@ export function isDownloadForbidden(environment: NodeJS.ProcessEnv): boolean {
 }
 
 /** Where {@link downloadNode} puts the executable. */
-export function downloadFolderOf({ name, version }: NodeBuild, environment: NodeJS.ProcessEnv): string {
+function downloadFolderOf({ name, version }: NodeBuild, environment: NodeJS.ProcessEnv): string {
   return join(cacheFolder(environment, process.platform), downloadsName, `${version}-${name}`);
 }
 

@@ -28,7 +28,7 @@ export function withNodeOnPath(node: string, environment: NodeJS.ProcessEnv): No
  * Returns a link to this Node.js that is alone in its folder, so that the folder changes no other command when it is first on the PATH.
  * Null if there is no cache folder, or links are not allowed.
  */
-export function linkNode(file: string, environment: NodeJS.ProcessEnv): string | null {
+function linkNode(file: string, environment: NodeJS.ProcessEnv): string | null {
   const cache = openCacheFolder(environment);
   const name = file.replace(/[^\w.]+/g, '_').slice(-maxNameLength);
   const folder = cache === null ? null : openPrivateFolder(join(cache, 'links', name));

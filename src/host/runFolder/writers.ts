@@ -1,6 +1,7 @@
 // Finds the traced processes of a run that are still running, and waits for them after the program has ended.
 
 import { existsSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { launchVariable, type ProcessIdentity } from '../../model/contract/launch.ts';
 import { findProcess, readEnvironment, readStat } from '../system/processes.ts';
 import { readManifest } from '../traces/readRecordedRun.ts';
@@ -15,7 +16,7 @@ const pollMs = 10;
 export async function awaitWriters(folder: string): Promise<readonly number[]> {
   let writing = liveWriters(folder);
   for (let waitedMs = 0; writing.length > 0 && waitedMs < timeoutMs; waitedMs += pollMs) {
-    await new Promise((resume) => setTimeout(resume, pollMs));
+    await sleep(pollMs);
     writing = liveWriters(folder);
   }
   return writing;

@@ -16,8 +16,7 @@ import { readRecordedRun, readRunFolder } from '../traces/readRecordedRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { chooseNodes, type Ranking } from './chooseNodes.ts';
 
-export type SurveyRequest = Omit<CommandRequest, 'signal'> &
-  Pick<RunRequest, 'instances' | 'includedPaths' | 'replacesOldNode' | 'lifeline'>;
+export type SurveyRequest = Omit<CommandRequest, 'signal'> & Pick<RunRequest, 'instances' | 'includedPaths' | 'lifeline'>;
 
 export interface Survey extends Ranking {
   /** Whether a class or function of the program has the name `auto`, which the option then means. */
@@ -45,7 +44,7 @@ export function needsSurvey({ instances, command, cwd }: Pick<SurveyRequest, 'in
  */
 export async function surveyNodes(request: SurveyRequest): Promise<Survey | null> {
   const { kind, command, cwd, environment, node, preload, scheduler, isInPlace, consent } = request;
-  const { includedPaths = [], replacesOldNode = false } = request;
+  const { includedPaths = [] } = request;
   const interruption = watchInterruption(request.lifeline);
   const { signal } = interruption;
   const guarded = new ScheduledCommand({ kind, command, cwd, environment, node, preload, scheduler, isInPlace, consent, signal });
@@ -56,7 +55,7 @@ export async function surveyNodes(request: SurveyRequest): Promise<Survey | null
     clearInterval(timer);
     stop = new AbortController();
     return {
-      ...{ includedPaths, replacesOldNode, replacesTool: kind === 'program', isSurvey: true, recordsOutput: false },
+      ...{ includedPaths, replacesTool: kind === 'program', isSurvey: true, recordsOutput: false },
       // As with Ctrl+C, the program can clean up.
       lifeline: { ...lifelineOf(AbortSignal.any([signal, stop.signal])), signal: 'SIGINT' },
       onStart(paths) {

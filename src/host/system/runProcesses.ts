@@ -1,6 +1,7 @@
 // Finds and ends all processes of a run, including detached ones.
 
 import { statSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
 import { type ListedSegment, listSegments } from '../runFolder/runFolder.ts';
 import { isAlive, isPartOfRun, isRunning } from '../runFolder/writers.ts';
@@ -91,6 +92,6 @@ export async function endProcesses(
       else if (!signaled.has(each.pid)) signalProcess(each, signal);
       signaled.add(each.pid);
     }
-    await new Promise((resume) => setTimeout(resume, pollMs));
+    await sleep(pollMs);
   }
 }

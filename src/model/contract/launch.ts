@@ -94,8 +94,6 @@ export interface LaunchContract extends ChosenFields {
   readonly commandName?: string;
   /** How often that command has been restarted. Absent for 0. */
   readonly restarts?: number;
-  /** Set if the user's own Node.js is too old, and so strips no types. */
-  readonly replacesOldNode?: boolean;
   /**
    * Operating system names of the pipes that connect the program's stdio to processes outside the run. Set by the first process of the
    * run.

@@ -41,8 +41,6 @@ export interface LoadingDependencies extends SourceDependencies {
   readonly onCoverage?: () => void;
   /** Whether the program was running before the tracer was loaded. */
   readonly isAttached?: boolean;
-  /** See `LaunchContract.replacesOldNode`. */
-  readonly replacesOldNode?: boolean;
   readonly scope: ModuleScope;
   /** Stops recording until the returned function is called. */
   suppressRecording(): () => void;
@@ -107,7 +105,6 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   });
   const load = createLoadHook({
     replacesTool: dependencies.replacesTool === true,
-    replacesOldNode: dependencies.replacesOldNode === true,
     compileHook,
     prepare,
     isOfLibrary,

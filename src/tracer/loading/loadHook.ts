@@ -1,7 +1,6 @@
 // The module load hook: decides which files are user code, and returns their instrumented source to Node.
 
 import type { LoadFnOutput, LoadHookContext, LoadHookSync } from 'node:module';
-import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { util } from '../base/nodeUtil.ts';
@@ -13,8 +12,6 @@ import { readSource, sourceTextOf } from './sourceFiles.ts';
 export interface LoadHookOptions {
   /** See `LaunchContract.replacesTool`. */
   readonly replacesTool: boolean;
-  /** See `LaunchContract.replacesOldNode`. */
-  readonly replacesOldNode: boolean;
   readonly compileHook: CompileHook;
   /** Never throws. Returns undefined if the file runs as it is. */
   prepare(file: SourceFile): ModuleSource | undefined;
@@ -42,7 +39,6 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     // Node.js refuses TypeScript in packages, and the tools run it.
     const isPrepared =
       path !== undefined && (getsProbes(path) || options.isOfLibrary(path) || (options.replacesTool && isTypeScriptFile(path)));
-    if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
     const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
     // A hook of the program may have compiled the file.
     const isFromFile = path !== undefined && !options.hasCustomizationHooks();
@@ -84,12 +80,6 @@ function prepareUserFile(
 /** A program with a loader in `require.extensions` may try `import()` first, and rely on its error to fall back to that loader. */
 function mustFailAsInNode(path: string, { replacesTool, compileHook, hasCustomizationHooks }: LoadHookOptions): boolean {
   return !replacesTool && (isTypeScriptFile(path) || isJsxFile(path)) && compileHook.hasLoaderFor(path) && !hasCustomizationHooks();
-}
-
-/** The user's own Node.js would refuse every TypeScript file. */
-function refuseLikeOldNode(path: string, options: LoadHookOptions): void {
-  if (!options.replacesOldNode || !mustFailAsInNode(path, options)) return;
-  throw Object.assign(new TypeError(`Unknown file extension "${extname(path)}" for ${path}`), { code: 'ERR_UNKNOWN_FILE_EXTENSION' });
 }
 
 /** Also loads what Node.js refuses to import: JSX, and TypeScript whose format it can't detect because it can't strip the types. */

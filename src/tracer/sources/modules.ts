@@ -32,7 +32,6 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     holdsMessages: contract.instances !== undefined && contract.scheduler !== undefined,
     tracksAccesses: contract.tracksAccesses,
     replacesTool: contract.replacesTool === true,
-    replacesOldNode: contract.replacesOldNode === true,
     isAttached,
     includedPaths: contract.includedPaths,
     isDeep: contract.isDeep,

@@ -195,7 +195,7 @@ describe('the command line', () => {
     [['info', 'a', 'b'], 'info: expected one trace, found 2: a b (see "trace-concurrency info --help")'],
     [
       ['export', 'a'],
-      'export: expected a format: --format html|ndjson|svg|mermaid|otlp|chrome|cpuprofile|shiviz (see "trace-concurrency export --help")',
+      'export: expected a format: --format html|ndjson|svg|mermaid|otlp|chrome|cpuprofile|shiviz, or an output file such as -o timeline.html (see "trace-concurrency export --help")',
     ],
     [['export', 'a', '--format', 'htm'], 'export: unknown format "htm"; did you mean html? (see "trace-concurrency export --help")'],
     [
@@ -247,4 +247,10 @@ describe('the command line', () => {
   it('prints its version', async () => {
     expect((await runCliHere(makeFolder(), '--version')).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
   });
+});
+
+it('new without arguments lists the templates', async () => {
+  const [listed, asked] = await Promise.all(['templates', 'new'].map((name) => runCli(makeFolder(), name)));
+  expect(listed.stdout).toMatch(/^raft +\S/m);
+  expect(asked).toEqual(listed);
 });

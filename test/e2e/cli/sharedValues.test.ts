@@ -72,7 +72,7 @@ it.each(['markdown', 'sarif'])('check --%s has values only on request', async (f
 
 it('a page has values only on request, and otherwise the same trace', async () => {
   expect(recordsOfPage('run.html').includes(marker)).toBe(true);
-  await here('export run.ctrace --format html -o page.html');
+  await here('export run.ctrace -o page.html');
   expect([read('page.html').includes(marker), recordsOfPage('page.html').includes(marker)]).toEqual([false, false]);
   writeFileSync(join(cwd, 'page.ctrace'), recordsOfPage('page.html'));
   for (const name of ['run', 'page']) await here(`export ${name}.ctrace --format ndjson -o ${name}.ndjson`);

@@ -1,10 +1,9 @@
 // Programs with a loader of their own. integration/packages/loaders.test.ts has the published loaders.
 
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodes } from '../../support/nodes.ts';
 import { record } from '../support/record.ts';
-import { commandLine, run } from '../support/runs.ts';
+import { run } from '../support/runs.ts';
 import { check, tsx, writeProject } from './project.ts';
 
 const stuck = 'async function stuck() {\n  await new Promise(() => {}); // HERE\n}\nstuck();';
@@ -48,14 +47,6 @@ import write from './orders.js';
   ]);
   expect(messages).toContainEqual(expect.stringContaining('An update of store.n was lost'));
   expect(messages).toContainEqual(expect.stringMatching(/^save\(\) is not awaited/));
-});
-
-it('after a switch from an old Node.js, a test runner falls back to its loader, whose output is instrumented @variant', async () => {
-  const cwd = writeProject({ ...withFallback, 'package.json': { type: 'commonjs' } });
-  const env = { ...process.env, TRACE_CONCURRENCY_SWITCHED: commandLine };
-  const args = [commandLine, 'run', '--no-heap-snapshot', '--out', 'a.ctrace', '--', 'node', '-r', './own.cjs', 'runner.cjs'];
-  expect((await run(process.execPath, args, { cwd, env })).stdout).toBe('ERR_UNKNOWN_FILE_EXTENSION\n4\n');
-  expect(check(join(cwd, 'a.ctrace')).names).toContain('stuck');
 });
 
 describe.each(nodes)('under Node $version', ({ path: node }) => {

@@ -14,20 +14,18 @@ const program = `
 function prepare(): Machine {
   const machine = withWarmCache(makeMachine());
   machine.write('app.mjs', program);
-  machine.addSupportedNode('node_modules/.bin/node');
   return machine;
 }
 
 const run = [process.execPath, commandLine, 'run', '--quiet'];
 
 describe('a signal', () => {
-  it.each<[string, (machine: Machine) => readonly string[]]>([
-    ['a program', () => [...run, 'app.mjs']],
-    ['a command under a Node.js that is too old', ({ oldCommandLine }) => [...oldCommandLine, 'run', '--quiet', '--', 'node', 'app.mjs']],
-    ['a command that has left the group', () => [...run, '--', 'setsid', process.execPath, 'app.mjs']],
-  ])('to the process group, or only to the command line, reaches %s once @variant %#', async (_, commandOf) => {
+  it.each<[string, readonly string[]]>([
+    ['a program', [...run, 'app.mjs']],
+    ['a command that has left the group', [...run, '--', 'setsid', process.execPath, 'app.mjs']],
+  ])('to the process group, or only to the command line, reaches %s once @variant %#', async (_, command) => {
     const machine = prepare();
-    const { child, read, ended } = startSession(machine, commandOf(machine));
+    const { child, read, ended } = startSession(machine, command);
     await read('ready');
     const toGroup = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1'];
     // Signals are forwarded in their order, so a second copy of an earlier one would come before these.
@@ -40,9 +38,9 @@ describe('a signal', () => {
     expect(await ended).toMatchObject({ stdout: ['ready', ...toGroup, ...toCommandLine, 'read end\n'].join('\n'), stderr: '', code: 7 });
   });
 
-  it('from a terminal reaches the program once under a Node.js that is too old, and so does one to the command line there @variant', async () => {
+  it('from a terminal reaches the program once, and so does one to the command line there @variant', async () => {
     const machine = prepare();
-    const { child, read, ended } = startInTerminal(machine, [...machine.oldCommandLine, 'run', '--quiet', 'app.mjs']);
+    const { child, read, ended } = startInTerminal(machine, [...run, 'app.mjs']);
     await read('ready');
     child.stdin.write('\u0003');
     await read('SIGINT');
