@@ -21,6 +21,7 @@ import { copyNames, trialSteps } from '../schedule/trials.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps, deliveryWays, spelledSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
+import { activityOutcomes } from '../vocabulary.ts';
 import { Fields, type Values } from './fields.ts';
 import { spotFields, valueShapes } from './spots.ts';
 
@@ -623,6 +624,10 @@ const rows = {
     mayBeData: 'flag',
     /** It can't start before other jobs have ended, as the parent in a flow of BullMQ. */
     waitsForOthers: 'flag',
+    /** It replaces a waiting job with the same keyed hash; 0 if it replaces none. */
+    replaceKey: 'number',
+    /** The limit of its attempts, if its consumers can't see that; otherwise 0. */
+    maxAttempts: 'number',
   },
   /**
    * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or
@@ -673,6 +678,8 @@ const rows = {
   streamPiped: { thing: 'number', target: 'number' },
   /** The state of a piped stream has changed, as read between callbacks. It starts as `idle`. */
   stageState: { thing: 'number', state: stageStates as typeof stageStates },
+  /** An item of a batch, counted from 0, has another outcome than the activity that is about to end. */
+  batchItemEnded: { activity: 'number', item: 'number', outcome: activityOutcomes as typeof activityOutcomes },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
