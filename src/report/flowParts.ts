@@ -3,6 +3,7 @@
 import { exactNameOf } from '../analysis/activities/exactName.ts';
 import { streamOf } from '../analysis/activities/streamedResponses.ts';
 import { hasFailed } from '../analysis/activities/taskActivities.ts';
+import { hasMixedOutcomes, outcomeOfAttempt } from '../analysis/attribution/attempts.ts';
 import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
 import { causesOfActivity, handlersOfSend } from '../analysis/attribution/handoffs.ts';
 import { tasksOfActivity } from '../analysis/attribution/owners.ts';
@@ -14,7 +15,7 @@ import type { QueueWait } from '../analysis/flows/queueWaits.ts';
 import { queueWaitOf, workDuring } from '../analysis/flows/queueWaits.ts';
 import { isQueuedInMulti, isScriptMiss } from '../analysis/services/routineAnswers.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { activityCode, ownerCodes, spanCode } from '../model/codes.ts';
+import { activityCode, coroutineCodes, functionCodes, ownerCodes, spanCode } from '../model/codes.ts';
 import type { Send } from '../model/trace/handoffs.ts';
 import { isFailure } from '../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
@@ -22,7 +23,6 @@ import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { isUserCall } from '../model/userCode.ts';
-import { activityOutcomes } from '../model/vocabulary.ts';
 import { countOfKind } from '../text/countOfKind.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount } from '../text/translate.ts';
@@ -38,16 +38,19 @@ export function titleOfActivity(trace: Trace, span: SpanIndex, isBelowSend: bool
   const { attempt } = causes[0].received;
   const title = (isBelowSend && functionOfHandler(trace, span)) || name;
   if (causes.length > 1) return t('{0}, batch of {1}', title, formatCount(causes.length));
-  const isRepeated = attempt > 1 || (attempt === 1 && trace.spans.outcome[span] === activityCode.retried);
+  const isRepeated = attempt > 1 || (attempt === 1 && outcomeOfAttempt(trace, span) === 'retried');
   return isRepeated ? t('{0}, attempt {1}', title, formatCount(attempt)) : title;
 }
 
-/** A loop that takes messages has no function that handles one, so its first call stands in. Empty if there is no name. */
+/** If the library calls no handler, the function that has taken the item stands in, or else its first call. Empty if there is no name. */
 export function functionOfHandler(trace: Trace, span: SpanIndex): string {
-  const handler = causesOfActivity(trace, span)[0]?.received.handler ?? '';
-  if (handler !== '') return handler;
-  const call = tasksOfActivity(trace, span).find((task) => isUserCall(trace, task));
-  return call === undefined ? '' : trace.strings[trace.tasks.name[call]];
+  const { tasks, strings } = trace;
+  const received = causesOfActivity(trace, span)[0]?.received;
+  if (received?.handler) return received.handler;
+  const isTaker = received !== undefined && coroutineCodes.has(tasks.kind[received.task]) && isUserCall(trace, received.task);
+  if (isTaker) return strings[tasks.name[received.task]];
+  const call = tasksOfActivity(trace, span).find((task) => functionCodes.has(tasks.kind[task]) && isUserCall(trace, task));
+  return call === undefined ? '' : strings[tasks.name[call]];
 }
 
 /** `job payments/charge` */
@@ -76,7 +79,7 @@ export function whereOf(trace: Trace, span: SpanIndex): string {
 export function resultOf(trace: Trace, span: SpanIndex): string {
   const { spans, strings } = trace;
   if (isScriptMiss(trace, span) || isQueuedInMulti(trace, span)) return '';
-  const outcome = activityOutcomes[spans.outcome[span]];
+  const outcome = outcomeOfAttempt(trace, span);
   if (spans.status[span] > 0 && outcome !== 'unfinished') return String(spans.status[span]);
   if (isFailure(spans.kind[span], outcome)) return t('failed');
   if (outcome !== 'succeeded') return t(outcome);
@@ -116,14 +119,17 @@ export function waitOfSend(trace: Trace, send: Send): QueueWait | null {
 export function describeSend(trace: Trace, send: Send): string {
   const failure = send.settled?.failure ?? '';
   if (failure !== '') return t('failed with {0}', failure);
-  if (handlersOfSend(trace, send).length === 0) return describeNoHandler(trace, send);
+  const [first] = handlersOfSend(trace, send);
+  if (first === undefined) return describeNoHandler(trace, send);
   const wait = waitOfSend(trace, send);
-  return wait === null ? '' : describeQueueWait(trace, wait);
+  const isSpared = hasMixedOutcomes(trace, first) && outcomeOfAttempt(trace, first, (cause) => cause.send === send) === 'succeeded';
+  return [wait && describeQueueWait(trace, wait), isSpared && t('succeeded, unlike others in its batch')].filter(Boolean).join(' · ');
 }
 
 function describeNoHandler(trace: Trace, send: Send): string {
   const reason = whyNoHandler(trace, send);
   if (reason === 'omitted') return t('its handler may be among those that were not recorded');
+  if (reason === 'replaced') return t('presumably replaced by a later job with the same key');
   const { timeNs, delayNs } = send.fact;
   const waited = formatDuration(timeSince(trace, timeNs));
   const state = reason === 'queued' ? t('presumably still queued after {0}', waited) : t('no known handler after {0}', waited);

@@ -1,5 +1,6 @@
 // Answers which send has caused a job or a handler, for which activity it was made, and the reverse.
 
+import { activityCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
@@ -12,6 +13,7 @@ import { spanOfFact } from '../activities/taskActivities.ts';
 import { recordedGaps, threadHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { findCarriedSend } from './carriedCalls.ts';
 import type { Owner } from './owners.ts';
 import { ownerOfSend } from './senders.ts';
 
@@ -60,6 +62,11 @@ export function nextAttemptOf(trace: Trace, span: SpanIndex): SpanIndex {
   return laterAttemptsOf(trace).next.get(span) ?? -1;
 }
 
+/** Whether the trace has a later attempt of this job or delivery. */
+export function isDeliveredAgain(trace: Trace, cause: Cause): boolean {
+  return linksOf(trace).repeated.has(cause);
+}
+
 /** The activity itself if the trace has no later attempt. */
 export function lastAttemptOf(trace: Trace, span: SpanIndex): SpanIndex {
   return laterAttemptsOf(trace).last.get(span) ?? span;
@@ -101,7 +108,8 @@ const linksOf = oncePerTrace((trace) => {
   const causes = new Map<SpanIndex, Cause[]>();
   const handlers = new Map<Send, SpanIndex[]>();
   const previous = new Map<SpanIndex, SpanIndex>();
-  const lastAttempts = new Map<string, SpanIndex>();
+  const repeated = new Set<Cause>();
+  const lastAttempts = new Map<string, { readonly span: SpanIndex; readonly cause: Cause }>();
   const causeOf = createCauses(trace);
   for (const receive of handoffsOf(trace).receives) {
     const span = spanOfFact(trace, receive.fact);
@@ -112,11 +120,19 @@ const linksOf = oncePerTrace((trace) => {
 
     const delivery = deliveryOf(cause);
     if (delivery === null) continue;
-    if (receive.fact.attempt > 1 && lastAttempts.has(delivery)) previous.set(span, lastAttempts.get(delivery)!);
-    lastAttempts.set(delivery, span);
+    const last = lastAttempts.get(delivery);
+    lastAttempts.set(delivery, { span, cause });
+    if (last === undefined || !isFurtherAttempt(trace, receive, last.span)) continue;
+    previous.set(span, last.span);
+    repeated.add(last.cause);
   }
-  return { causes, handlers, previous };
+  return { causes, handlers, previous, repeated };
 });
+
+/** Not every library numbers its attempts. */
+function isFurtherAttempt({ spans }: Trace, { fact }: Receive, earlier: SpanIndex): boolean {
+  return fact.attempt > 1 || (fact.attempt === 0 && fact.idKey !== 0 && spans.outcome[earlier] === activityCode.retried);
+}
 
 /** Equal for the attempts of one job or message at one subscriber. Null if they can't be told from others. */
 function deliveryOf({ received: { idKey, payloadKey, subscriber }, send }: Cause): string | null {
@@ -132,7 +148,10 @@ function createCauses(trace: Trace): (receive: Receive) => Cause {
     const other = sends.findIndex((send) => ownerOfSend(trace, send)?.span !== span);
     return other < 0 ? sends.length : other;
   };
-  return ({ fact: received, sends, candidates, basis, reason }) => {
+  return (receive) => {
+    const { fact: received, sends, candidates, basis, reason } = receive;
+    const carried = findCarriedSend(trace, receive, (owner) => sendsOfActivity(trace, owner));
+    if (carried !== undefined) return { received, send: carried, owner: ownerOfSend(trace, carried), basis: 'recorded' };
     if (reason !== undefined) return { received, send: null, owner: null, basis, reason };
     const sender = ownerOfSend(trace, sends[0]);
     const isPresumed = basis === 'presumed' || candidates > 1;

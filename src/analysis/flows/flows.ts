@@ -1,12 +1,13 @@
 // Lists the flows of a trace. A flow is a request, job or test that nothing has caused, with all that it has caused in any process.
 
-import { activityCode, handlerCodes, spanCode } from '../../model/codes.ts';
+import { handlerCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
+import { hasMixedOutcomes, outcomeOfAttempt } from '../attribution/attempts.ts';
 import { activitiesCausedBy, causeOfActivity, otelSpansBelow } from '../attribution/caused.ts';
-import { sendsOfActivity } from '../attribution/handoffs.ts';
+import { type Cause, sendsOfActivity } from '../attribution/handoffs.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { seenUntil } from '../traceEnd.ts';
 import { awaitsRetry, isCutOff, isUnfinished, whyNoHandler } from './openParts.ts';
@@ -72,7 +73,7 @@ export function extentOfFlow(trace: Trace, span: SpanIndex): FlowExtent {
   const stack = [span];
   for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
     if (known.has(top)) stack.pop();
-    else if (entered.has(top)) known.set(top, joinExtents(trace, top, entered.get(top)!));
+    else if (entered.has(top)) known.set(top, findExtent(trace, top, entered.get(top)!));
     else {
       entered.set(top, activitiesCausedBy(trace, top));
       for (const next of entered.get(top)!) if (!entered.has(next)) stack.push(next);
@@ -84,17 +85,38 @@ export function extentOfFlow(trace: Trace, span: SpanIndex): FlowExtent {
 const firstsOf = oncePerTrace(() => new Map<SpanIndex, SpanIndex>());
 const extentsOf = oncePerTrace(() => new Map<SpanIndex, FlowExtent>());
 
-function joinExtents(trace: Trace, span: SpanIndex, caused: readonly SpanIndex[]): FlowExtent {
-  const { kind, outcome } = trace.spans;
+/** Of a batch, only the items of `sender` count for the sender's flow. Undefined for an activity that has led back to itself. */
+function extentBelow(trace: Trace, sender: SpanIndex, span: SpanIndex): FlowExtent | undefined {
+  const whole = extentsOf(trace).get(span);
+  if (whole === undefined || !hasMixedOutcomes(trace, span)) return whole;
+  const caused = activitiesCausedBy(trace, span);
   const below = caused.flatMap((each) => extentsOf(trace).get(each) ?? []);
+  return joinExtents(trace, span, caused, below, ({ owner }) => owner?.span === sender);
+}
+
+function findExtent(trace: Trace, span: SpanIndex, caused: readonly SpanIndex[]): FlowExtent {
+  const below = [...new Set(caused)].flatMap((each) => extentBelow(trace, span, each) ?? []);
+  return joinExtents(trace, span, caused, below);
+}
+
+function joinExtents(
+  trace: Trace,
+  span: SpanIndex,
+  caused: readonly SpanIndex[],
+  below: readonly FlowExtent[],
+  isWanted?: (cause: Cause) => boolean,
+): FlowExtent {
+  const { kind } = trace.spans;
+  const outcome = outcomeOfAttempt(trace, span, isWanted);
   // A test that passes can expect its requests and jobs to fail.
   const hasFailedBelow = kind[span] !== spanCode.test && below.some(({ hasFailed }) => hasFailed);
   const isOpen = isUnfinished(trace, span);
-  const hasQueued = awaitsRetry(trace, span) || sendsOfActivity(trace, span).some((send) => whyNoHandler(trace, send) === 'queued');
+  const hasQueued =
+    awaitsRetry(trace, span, isWanted) || sendsOfActivity(trace, span).some((send) => whyNoHandler(trace, send) === 'queued');
   return {
     endNs: below.reduce((latest, { endNs }) => Math.max(latest, endNs), endOfActivity(trace, span)),
-    hasFailed: outcome[span] === activityCode.failed || hasFailedBelow,
-    hasFailedAttempt: outcome[span] === activityCode.retried || below.some((each) => each.hasFailedAttempt),
+    hasFailed: outcome === 'failed' || hasFailedBelow,
+    hasFailedAttempt: outcome === 'retried' || below.some((each) => each.hasFailedAttempt),
     hasCutAttempt: (isCutOff(trace, span) && !isOpen) || below.some((each) => each.hasCutAttempt),
     isUnfinished: isOpen || below.some((each) => each.isUnfinished),
     isQueued: hasQueued || below.some((each) => each.isQueued),

@@ -8,7 +8,8 @@ import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { causesOfActivity, handlersOfSend, nextAttemptOf } from '../attribution/handoffs.ts';
+import { outcomeOfAttempt } from '../attribution/attempts.ts';
+import { type Cause, causesOfActivity, handlersOfSend, nextAttemptOf, sendsOf } from '../attribution/handoffs.ts';
 import { ownerAt } from '../attribution/owners.ts';
 import { recordedGaps } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
@@ -19,17 +20,20 @@ import { reachesEnd, seenUntil } from '../traceEnd.ts';
  * Why a send has no handler.
  *
  * - `omitted`: handlers of its kind were only counted afterwards, or the recording has a gap there.
+ * - `replaced`: a later send has asked the queue to replace it.
  * - `queued`: it is a job, and its queue has traced consumers or its delay is not over. An untraced consumer may still have taken it.
  */
-export type NoHandler = 'failed' | 'omitted' | 'queued' | 'unknown';
+export type NoHandler = 'failed' | 'omitted' | 'replaced' | 'queued' | 'unknown';
 
 /** Null if it has a known handler. */
 export function whyNoHandler(trace: Trace, send: Send): NoHandler | null {
   if (handlersOfSend(trace, send).length > 0) return null;
   if (send.settled?.failure) return 'failed';
   const { handoff, channelKey, timeNs, delayNs } = send.fact;
-  if (delayNs > timeSince(trace, timeNs)) return 'queued';
-  if (mayBeOmitted(trace, handoff, timeNs)) return 'omitted';
+  const isDelayed = delayNs > timeSince(trace, timeNs);
+  if (!isDelayed && mayBeOmitted(trace, handoff, timeNs)) return 'omitted';
+  if ((lastReplacingByKey(trace).get(send.fact.replaceKey) ?? send) !== send) return 'replaced';
+  if (isDelayed) return 'queued';
   const hasQueue = handoff === 'job' || handoff === 'poolTask';
   const unlinkedNs = lastUnlinkedByChannel(trace).get(channelKey);
   return hasQueue && reachesEnd(trace, send.thread) && unlinkedNs !== undefined && unlinkedNs < timeNs ? 'queued' : 'unknown';
@@ -52,10 +56,10 @@ export function isUnfinished(trace: Trace, span: SpanIndex): boolean {
   return isCutOff(trace, span) && !hasLaterAttempt(trace, span);
 }
 
-/** Whether it is a failed attempt of a job whose next one has not started. */
-export function awaitsRetry(trace: Trace, span: SpanIndex): boolean {
-  const { kind, outcome, endNs, thread } = trace.spans;
-  if (kind[span] !== spanCode.job || outcome[span] !== activityCode.retried) return false;
+/** Whether it is a failed attempt of a job whose next one has not started. `isWanted` chooses among the items of a batch. */
+export function awaitsRetry(trace: Trace, span: SpanIndex, isWanted?: (cause: Cause) => boolean): boolean {
+  const { kind, endNs, thread } = trace.spans;
+  if (kind[span] !== spanCode.job || outcomeOfAttempt(trace, span, isWanted) !== 'retried') return false;
   return reachesEnd(trace, thread[span]) && !hasLaterAttempt(trace, span) && !mayBeOmitted(trace, 'job', endNs.at(span));
 }
 
@@ -78,6 +82,11 @@ function mayBeOmitted(trace: Trace, kind: HandoffKind, sinceNs: Nanoseconds): bo
 const lastOmittedByKind = oncePerTrace((trace) => {
   const rows = observationsOf(trace, 'omittedHandlers').toSorted((a, b) => a.timeNs - b.timeNs);
   return new Map(rows.map(({ handoff, timeNs }) => [handoff, timeNs]));
+});
+
+const lastReplacingByKey = oncePerTrace((trace) => {
+  const replacing = sendsOf(trace).filter(({ fact, settled }) => fact.replaceKey !== 0 && !settled?.failure);
+  return new Map(replacing.map((send) => [send.fact.replaceKey, send]));
 });
 
 const lastGapOf = oncePerTrace((trace) => {

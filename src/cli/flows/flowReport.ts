@@ -1,7 +1,7 @@
 // The flows of a trace as data, for `flows --json` and the library.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
-import { hasFailed } from '../../analysis/activities/taskActivities.ts';
+import { outcomeOfAttempt } from '../../analysis/attribution/attempts.ts';
 import { causesOfActivity, handlersOfSend, sendsOf, sendsOfActivity } from '../../analysis/attribution/handoffs.ts';
 import { durationOfFlow, endOfActivity, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
@@ -12,7 +12,7 @@ import { isScriptMiss } from '../../analysis/services/routineAnswers.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
 import { failureOfActivity, functionOfHandler, titleOfSend } from '../../report/flowParts.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import type { Activity, Flow } from '../library/api.ts';
@@ -56,11 +56,12 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
   const { spans } = trace;
   const startNs = spans.startNs.at(span);
   const wait = queueWaitOf(trace, span, send);
-  const failure = failureOfActivity(trace, span);
+  const outcome = outcomeOfAttempt(trace, span, (cause) => cause.send === send);
+  const failure = outcome === 'succeeded' ? null : failureOfActivity(trace, span);
   return {
     name: exactNameOf(trace, span),
     kind: spanKinds[spans.kind[span]!]!,
-    outcome: hasFailed(trace, span) ? 'failed' : activityOutcomes[spans.outcome[span]!]!,
+    outcome: outcome === 'retried' ? 'failed' : outcome,
     startNs,
     durationNs: endOfActivity(trace, span) - startNs,
     queuedNs: wait && wait.toNs - wait.fromNs,

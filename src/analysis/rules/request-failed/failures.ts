@@ -1,9 +1,10 @@
 // Lists the requests, jobs and handlers that have failed, each with its error and the failed call that has preceded it.
 
-import { activityCode, servedCodes, spanCode } from '../../../model/codes.ts';
+import { servedCodes, spanCode } from '../../../model/codes.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activitiesOf, hasFailed } from '../../activities/taskActivities.ts';
+import { outcomeOfAttempt } from '../../attribution/attempts.ts';
 import { lastAttemptOf } from '../../attribution/handoffs.ts';
 import { errorBehind } from '../../errors/errorBehind.ts';
 import type { RecordedError } from '../../errors/recordedErrors.ts';
@@ -28,15 +29,15 @@ export function findFailures(trace: Trace): readonly Failure[] {
       const error = errorBehind(trace, span);
       if (!hasFailed(trace, span) && !hasLostResponse(trace, span, error)) return [];
       const last = lastAttemptOf(trace, span);
-      if (last !== span && trace.spans.outcome[last] === activityCode.failed) return [];
+      if (outcomeOfAttempt(trace, span) === 'retried' && outcomeOfAttempt(trace, last) === 'failed') return [];
       const failedCall = findPrecedingCall(trace, span, error?.steps[0].timeNs ?? trace.spans.endNs.at(span));
       return [{ span, error, fate: fateOf(trace, span, last), failedCall }];
     });
 }
 
-function fateOf({ spans }: Trace, span: SpanIndex, lastAttempt: SpanIndex): Fate {
-  if (spans.outcome[lastAttempt] === activityCode.succeeded) return 'recovered';
-  return lastAttempt === span && spans.outcome[span] !== activityCode.retried ? 'final' : 'open';
+function fateOf(trace: Trace, span: SpanIndex, lastAttempt: SpanIndex): Fate {
+  if (outcomeOfAttempt(trace, span) !== 'retried') return 'final';
+  return outcomeOfAttempt(trace, lastAttempt) === 'succeeded' ? 'recovered' : 'open';
 }
 
 /** The connection was closed after an error. Without one, the client has probably left. */

@@ -1,4 +1,6 @@
 // One attempt of a job, or the handling of one message or call: an activity from the call of its handler until that has ended.
+//
+// A queue settles a job after its handler, and can then still refuse the result. Such an activity lasts until both have happened.
 
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
@@ -18,8 +20,13 @@ export interface HandlingContext {
   readonly errors: ErrorRecorder;
   /** Those that have no record yet, or may still become a trigger. */
   readonly unchecked: Set<Handling>;
+  /** Those whose handler has ended, and which the library has not settled yet. */
+  readonly unsettled: Set<Handling>;
   forget(key: NonNullable<Delivery['key']>, handling: Handling): void;
 }
+
+/** A batch has the first of these that one of its items has. */
+const outcomesBySeverity: readonly ActivityOutcome[] = ['failed', 'retried', 'unknown', 'skipped', 'succeeded'];
 
 /** As an observer, it ends with the call of the handler or with its promise. */
 export class Handling implements CallObserver {
@@ -32,6 +39,10 @@ export class Handling implements CallObserver {
   readonly #startNs: number;
   readonly #outerId: number;
   #activity: Activity | undefined;
+  /** The library's verdicts, by the position of an item. */
+  #itemOutcomes: Map<number, ActivityOutcome> | undefined;
+  #libraryError: unknown;
+  #handlerEnd: { readonly outcome: ActivityOutcome; readonly error: unknown } | undefined;
   #hasEnded = false;
   #hasExpired = false;
 
@@ -56,25 +67,44 @@ export class Handling implements CallObserver {
   }
 
   fulfilled(): void {
-    this.end(this.outcome);
+    const isUndecided = this.outcome === 'succeeded' && this.#delivery.lacksAck?.() === true;
+    this.#endHandler(isUndecided ? 'unknown' : this.outcome);
   }
 
   rejected(error: unknown): void {
     const isDecided = this.outcome !== 'succeeded';
-    if (isDecided) this.end(this.outcome, error);
-    else this.end(this.#delivery.willRetry?.(error) ? 'retried' : 'failed', error);
+    if (isDecided) this.#endHandler(this.outcome, error);
+    else this.#endHandler(this.#delivery.willRetry?.(error) ? 'retried' : 'failed', error);
   }
 
   lost(): void {
-    this.end(this.outcome === 'succeeded' ? 'unknown' : this.outcome);
+    this.#endHandler(this.outcome === 'succeeded' ? 'unknown' : this.outcome);
   }
 
-  /** The library or the caller no longer waits for the handler. `outcome`: if the library has already decided it. */
-  expire(outcome: ActivityOutcome = this.outcome): void {
-    if (this.#hasEnded || this.#hasExpired) return;
+  /** The library's verdict on all items that have none yet. `error`: the library's own, which counts if the handler has thrown none. */
+  settle(outcome: ActivityOutcome, error?: unknown): void {
+    for (let item = 0; item < this.#delivery.items.length; item++) this.settleItem(item, outcome, error);
+  }
+
+  /** Only the first verdict on an item counts. */
+  settleItem(item: number, outcome: ActivityOutcome, error?: unknown): void {
+    this.#itemOutcomes ??= new Map();
+    if (this.#itemOutcomes.has(item)) return;
+    this.#itemOutcomes.set(item, outcome);
+    if (!this.#hasExpired) this.#libraryError ??= error;
+    this.#endIfSettled();
+  }
+
+  /** The library will give no verdict. A failure of the handler is still known, but its success may be lost. */
+  leaveUnsettled(): void {
+    const outcome = this.#handlerEnd?.outcome ?? 'unknown';
+    this.settle(outcome === 'succeeded' ? 'unknown' : outcome);
+  }
+
+  /** The library or the caller no longer waits for the handler. */
+  expire(): void {
+    if (this.#hasEnded || this.#hasExpired || this.#handlerEnd !== undefined) return;
     this.#hasExpired = true;
-    this.outcome = outcome;
-    if (outcome !== 'succeeded') this.detail ||= 'expired';
     const { recorder, served } = this.#context;
     if (this.#activity === undefined && served.keepsAtEnd(recorder.now() - this.#startNs, true, false)) this.#record(this.#startNs);
     if (this.#activity !== undefined) recorder.observe('handlerExpired', 0, { activity: this.#id });
@@ -84,8 +114,9 @@ export class Handling implements CallObserver {
   end(outcome: ActivityOutcome, error?: unknown): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
-    const { recorder, served, errors, unchecked, forget } = this.#context;
+    const { recorder, served, errors, unchecked, unsettled, forget } = this.#context;
     unchecked.delete(this);
+    unsettled.delete(this);
     if (this.#delivery.key !== undefined) forget(this.#delivery.key, this);
 
     const hasFailed = outcome === 'failed' || outcome === 'retried';
@@ -97,7 +128,10 @@ export class Handling implements CallObserver {
     const activity = this.#activity ?? this.#record(this.#startNs);
     const hasError = hasFailed && error !== undefined;
     if (hasError && errors.takeBudget(0)) recorder.observe('handlerFailed', 0, { activity: this.#id, error: errors.identify(error) });
-    recorder.endActivity(activity, { outcome, detail: this.detail });
+    this.#itemOutcomes?.forEach((own, item) => {
+      if (own !== outcome) recorder.observe('batchItemEnded', 0, { activity: this.#id, item, outcome: own });
+    });
+    recorder.endActivity(activity, { outcome, detail: this.detail || (hasFailed && this.#hasExpired ? 'expired' : '') });
     served.reportEnd(durationNs, activity.name);
   }
 
@@ -109,6 +143,20 @@ export class Handling implements CallObserver {
     if (this.#activity === undefined && (isOverdue || served.keepsWhileOpen(ageNs))) this.#record(this.#startNs);
     if (isOverdue) recorder.triggers.onOpenRequest(ageNs, this.#activity!.name);
     if (isOverdue || (this.#activity !== undefined && !recorder.triggers.savesSlowRequests)) unchecked.delete(this);
+  }
+
+  #endHandler(outcome: ActivityOutcome, error?: unknown): void {
+    if (this.#hasEnded || this.#handlerEnd !== undefined) return;
+    this.#handlerEnd = { outcome, error };
+    if (!this.#delivery.isSettledByLibrary) return void this.end(outcome, error);
+    this.#context.unsettled.add(this);
+    this.#endIfSettled();
+  }
+
+  #endIfSettled(): void {
+    if (this.#handlerEnd === undefined || this.#itemOutcomes?.size !== this.#delivery.items.length) return;
+    const outcomes = [...this.#itemOutcomes.values()];
+    this.end(outcomesBySeverity.find((each) => outcomes.includes(each))!, this.#handlerEnd.error ?? this.#libraryError);
   }
 
   /** `startNs`: if it has started earlier. Its payloads then link nothing, because later sends would count as candidates. */

@@ -63,6 +63,7 @@ export class Handoffs {
       served: new ServedActivities(recorder, omitted, notes),
       errors: errorRecorderOf(tracer),
       unchecked: new Set(),
+      unsettled: new Set(),
       forget: ({ 0: owner, 1: id }, handling) => void (this.find(owner, id) === handling && this.#running.get(owner)!.delete(id)),
     };
   }
@@ -80,7 +81,7 @@ export class Handoffs {
   /** The running code sends something. At level `watch`, only an id can link it, so a send without one gets no record. */
   send(outgoing: Outgoing): Sent | undefined {
     const { recorder, library, keys } = this.#context;
-    const { id, name, delayMs, awaitsId } = outgoing;
+    const { id, name, delayMs, awaitsId, replaces } = outgoing;
     if (!recorder.hasFullDetail && id === undefined && !awaitsId) return undefined;
     if (!recorder.hasFullDetail && outgoing.isUnique && !this.#sendBudget.take(recorder.now())) return undefined;
     const channel = keys.nameOf(outgoing.channel, library.hasDataInChannels);
@@ -100,6 +101,8 @@ export class Handoffs {
       activity: Math.max(0, recorder.sampler?.activity.ownId ?? 0),
       mayBeData: outgoing.mayBeData === true,
       waitsForOthers: outgoing.waitsForOthers === true,
+      replaceKey: typeof replaces === 'string' ? keys.of(outgoing, ['replaces', outgoing.server ?? '', replaces]) : 0,
+      maxAttempts: outgoing.maxAttempts ?? 0,
     });
     recorder.requestFlush();
     return new Sent(recorder, keys, outgoing, send);
@@ -113,6 +116,14 @@ export class Handoffs {
     const { 0: owner, 1: id } = delivery.key;
     if (!this.#running.has(owner)) this.#running.set(owner, new Map());
     this.#running.get(owner)!.set(id, handling);
+    return handling;
+  }
+
+  /** The library has taken a job only to fail it, as it does with the parent of a failed child. */
+  handleWithoutHandler(delivery: Delivery): Handling {
+    const handling = this.handle(delivery);
+    handling.returned();
+    handling.lost();
     return handling;
   }
 
@@ -134,7 +145,8 @@ export class Handoffs {
 
   /** To be called shortly after the program has run. @returns whether to call it again even if the program is idle */
   checkOpen(isLast: boolean): boolean {
-    const { recorder, served, unchecked } = this.#context;
+    const { recorder, served, unchecked, unsettled } = this.#context;
+    if (isLast) for (const handling of unsettled) handling.leaveUnsettled();
     served.omitted.record();
     this.takers.forgetTexts();
     if (unchecked.size === 0) return false;

@@ -47,6 +47,10 @@ export interface Outgoing extends Item {
   readonly awaitsId?: boolean;
   /** Whether it can't start before other jobs have ended. */
   readonly waitsForOthers?: boolean;
+  /** The key under which it replaces a job that still waits. */
+  readonly replaces?: unknown;
+  /** Only if its consumers can't see that limit. */
+  readonly maxAttempts?: number | undefined;
   /** Whether no other send can get its id. Only such a send can be omitted under load without causing a wrong link. */
   readonly isUnique?: boolean;
   /** Whether programs also use such a channel only to store data. */
@@ -71,6 +75,10 @@ export interface Delivery {
   readonly handler?: unknown;
   /** Under which `Handoffs.find` has it while it runs. */
   readonly key?: readonly [owner: object, id?: unknown];
+  /** Whether it lasts until `Handling.settle`, because the library decides the outcome after the handler has ended. */
+  readonly isSettledByLibrary?: boolean;
+  /** Whether the handler is to acknowledge it. If it ends without having done so, the outcome is unknown. */
+  lacksAck?(): boolean;
   /** Whether the library tries again after this error. */
   willRetry?(error: unknown): boolean;
 }

@@ -17,6 +17,8 @@ interface Command {
   send?(send: (item: Item) => Sent | undefined, operands: Operands): ((reply: unknown) => void) | undefined;
   /** What its reply has taken. */
   take?(operands: Operands, reply: unknown): readonly Item[];
+  /** Whether another consumer has had these items before. */
+  readonly isRedelivery?: boolean;
 }
 
 const publish: Command = {
@@ -37,16 +39,18 @@ const addEntry: Command = {
 };
 const pop: Command = { take: ([key], reply) => [reply].flat().map((payload) => itemWithPayload('list', key, payload)) };
 const popAny: Command = { take: (_, reply) => (Array.isArray(reply) ? [itemWithPayload('list', reply[0], reply[1])] : []) };
-const readEntries: Command = {
-  take: (_, reply) =>
-    streamsIn(reply).flatMap(([key, entries]) => entries.map(([id]): Item => ({ ...itemOf('stream', key), id: [textOf(id)] }))),
+const popMany: Command = {
+  take: (_, reply) => (Array.isArray(reply) ? (reply[1] as Operands).map((payload) => itemWithPayload('list', reply[0], payload)) : []),
 };
+const readEntries: Command = { take: (_, reply) => streamsIn(reply).flatMap(([key, entries]) => itemsOfEntries(key, entries)) };
+const claim: Command = { take: ([key], reply) => itemsOfEntries(key, reply as Operands), isRedelivery: true };
+const autoClaim: Command = { take: ([key], reply) => itemsOfEntries(key, (reply as Operands)[1] as Operands), isRedelivery: true };
 
 const commands: ReadonlyMap<string, Command> = new Map(
   Object.entries({
     ...{ PUBLISH: publish, SPUBLISH: publish, LPUSH: push, RPUSH: push, XADD: addEntry },
     ...{ LPOP: pop, RPOP: pop, LMOVE: pop, BLMOVE: pop, RPOPLPUSH: pop, BRPOPLPUSH: pop, BLPOP: popAny, BRPOP: popAny },
-    ...{ XREAD: readEntries, XREADGROUP: readEntries },
+    ...{ LMPOP: popMany, BLMPOP: popMany, XREAD: readEntries, XREADGROUP: readEntries, XCLAIM: claim, XAUTOCLAIM: autoClaim },
   }),
 );
 
@@ -65,9 +69,11 @@ export function onCommand(handoffs: Handoffs, call: object, name: unknown, readO
 
   handoffs.takers.asksForMore();
   const subscriber = groupOf(command, operands) ?? call;
+  // The reply does not say how often.
+  const attempt = command.isRedelivery ? 2 : 0;
   pending.set(call, (reply) => {
     const items =
-      reply === null || reply === undefined ? [] : take(operands, reply).map((item) => ({ ...onServer(item, server), attempt: 0 }));
+      reply === null || reply === undefined ? [] : take(operands, reply).map((item) => ({ ...onServer(item, server), attempt }));
     if (items.length > 0) handoffs.takers.offer(reply, () => handoffs.handle({ items, name: nameOf(handoffs, items[0]!), subscriber }));
   });
 }
@@ -92,6 +98,7 @@ export function onPublication(
 
 /** Consumers of a list compete, and so do those of a stream in one group. */
 function groupOf(command: Command, [option, group]: Operands): string | undefined {
+  if (command.isRedelivery) return textOf(group);
   if (command !== readEntries) return '';
   return textOf(option).toUpperCase() === 'GROUP' ? textOf(group) : undefined;
 }
@@ -117,6 +124,12 @@ function itemOf(channel: Structure, key: unknown): Item {
 
 function itemWithPayload(channel: Structure, key: unknown, payload: unknown): Item {
   return { ...itemOf(channel, key), payload: [bytesOf(payload)] };
+}
+
+/** With `JUSTID`, a reply has only ids, and a deleted entry is null. Neither can be handled. */
+function itemsOfEntries(key: unknown, entries: Operands): readonly Item[] {
+  if (!Array.isArray(entries)) return [];
+  return entries.filter(Array.isArray).map(([id]) => ({ ...itemOf('stream', key), id: [textOf(id)] }));
 }
 
 /** RESP 2 has a list of pairs, and RESP 3 a map. */

@@ -91,10 +91,11 @@ function handle(handoffs: Handoffs, channel: object, message: Message, handler: 
   const isRepeated = redelivered || dataProperty(dataProperty(message.properties, 'headers'), 'x-death') !== undefined;
   const item = { ...itemOf(message), server: serverOf(channel), attempt: isRepeated ? 2 : 1 };
   const title = queue === '' || queue.startsWith('amq.gen-') ? item.channel : queue;
-  const handling = handoffs.handle({ items: [item], title, subscriber: queue || channel, handler, key: [channel, deliveryTag] });
+  const lacksAck = (): boolean => acknowledges && !acknowledged.has(handling);
+  const handling = handoffs.handle({ items: [item], title, subscriber: queue || channel, handler, key: [channel, deliveryTag], lacksAck });
   const returned = (value: unknown): null | undefined => {
     handling.returned();
-    const isOpen = acknowledges && !util.types.isPromise(value) && !acknowledged.has(handling);
+    const isOpen = lacksAck() && !util.types.isPromise(value);
     if (isOpen) endsAtAck.add(handling);
     return isOpen ? null : undefined;
   };

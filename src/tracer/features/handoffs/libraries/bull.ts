@@ -2,7 +2,7 @@
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
-import type { Id } from '../items.ts';
+import type { Delivery, Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import type { Sent } from '../sent.ts';
 
@@ -13,8 +13,9 @@ interface Job {
   readonly timestamp: number;
   readonly delay: number;
   readonly attemptsMade: number;
-  readonly _discarded?: boolean;
-  readonly opts: { readonly attempts: number; readonly jobId?: unknown; readonly debounce?: unknown };
+  /** Set once it has completed, or has failed for good. */
+  readonly finishedOn?: number | null;
+  readonly opts: { readonly jobId?: unknown; readonly debounce?: unknown };
 }
 
 const jobFile = /\/lib\/job\.js$/;
@@ -51,13 +52,7 @@ export const bull: Library = {
       file: queueFile,
       inside: /processJob/,
       call: /handler/,
-      start: (handoffs, _, [job]: [Job]) =>
-        handoffs.handle({
-          items: [{ channel: job.queue.name, id: idOf(job), attempt: job.attemptsMade + 1 }],
-          name: nameOf(job),
-          key: [job],
-          willRetry: () => willRetry(job),
-        }),
+      start: (handoffs, _, [job]: [Job]) => handoffs.handle(deliveryOf(job)),
     },
     {
       file: /\/lib\/(?:queue|commands\/index)\.js$/,
@@ -66,17 +61,33 @@ export const bull: Library = {
       start: (_handoffs, _, [, script]: [string, { lua: unknown }]) => defineQueueScript(bull.name, script.lua),
     },
     {
-      // A handler that has failed has ended by now.
+      // If it is rejected, the queue fails the job next.
+      file: queueFile,
+      call: /job\.moveToCompleted/,
+      values: 'job',
+      start: (handoffs, [job]: [Job]) => ({ fulfilled: () => handoffs.find(job)?.settle('succeeded') }),
+    },
+    {
       file: queueFile,
       inside: /handleFailed/,
+      call: /job\.moveToFailed/,
       values: 'job',
-      start: (handoffs, [job]: [Job]) => handoffs.find(job)?.expire(willRetry(job) ? 'retried' : 'failed'),
+      start(handoffs, [job]: [Job], [error]: [unknown]) {
+        const handling = handoffs.find(job) ?? handoffs.handleWithoutHandler(deliveryOf(job));
+        handling.expire();
+        return {
+          fulfilled: () => handling.settle(job.finishedOn ? 'failed' : 'retried', error),
+          // The queue has lost its lock, so the job stalls and is taken again.
+          rejected: () => handling.settle('retried', error),
+        };
+      },
     },
   ],
 };
 
-function willRetry(job: Job): boolean {
-  return job.attemptsMade + 1 < job.opts.attempts && !job._discarded;
+function deliveryOf(job: Job): Delivery {
+  const items = [{ channel: job.queue.name, id: idOf(job), attempt: job.attemptsMade + 1 }];
+  return { items, name: nameOf(job), key: [job], isSettledByLibrary: true };
 }
 
 function isUnique({ opts }: Job): boolean {

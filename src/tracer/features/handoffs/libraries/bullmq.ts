@@ -1,10 +1,9 @@
 // BullMQ. The time at which a job was created is a part of its id, so an add that the queue drops as a duplicate links nothing.
 
-import { nameError } from '../../../base/describeError.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { CallObserver, Id } from '../items.ts';
+import type { CallObserver, Delivery, Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import { redisDatabaseOf } from '../redisServers.ts';
 import { type Sent, settleWith } from '../sent.ts';
@@ -13,7 +12,10 @@ interface Queue {
   readonly name: string;
   readonly processFn?: unknown;
   readonly jobsOpts?: unknown;
-  readonly opts: { readonly maxStartedAttempts?: number; readonly connection?: unknown };
+  readonly opts: { readonly connection?: unknown };
+  /** The later versions have a backend. */
+  readonly backend?: { readonly closing?: unknown };
+  readonly connection?: { readonly closing?: unknown };
 }
 
 interface Job {
@@ -26,13 +28,13 @@ interface Job {
   readonly attemptsMade: number;
   /** Before version 5, `attemptsMade` counts the running attempt instead. */
   readonly attemptsStarted?: number;
-  readonly discarded?: boolean;
-  readonly opts: { readonly attempts?: number; readonly backoff?: { readonly type?: string } };
+  /** Set once it has completed, or has failed for good. */
+  readonly finishedOn?: number;
 }
 
-/** A handler throws these to put its job back. */
-const postponements = /^(?:Delayed|Waiting|WaitingChildren|RateLimit)Error$/;
-const builtInBackoffs = [undefined, 'fixed', 'exponential'];
+const workerFile = /\/classes\/worker\.js$/;
+/** The jobs whose result or error the worker has started to store. */
+const moved = new WeakSet<Job>();
 
 export const bullmq: Library = {
   name: 'BullMQ',
@@ -74,20 +76,41 @@ export const bullmq: Library = {
       }),
     },
     {
-      file: /\/classes\/worker\.js$/,
+      file: workerFile,
       call: /this\.callProcessJob/,
       values: 'this',
-      start: (handoffs, [worker]: [Queue], [job]: [Job]) => handle(handoffs, worker, job),
+      start: (handoffs, [worker]: [Queue], [job]: [Job]) => handoffs.handle(deliveryOf(worker, job)),
     },
     {
-      file: /\/classes\/job\.js$/,
-      call: /(?:\w+\.)?Backoffs\.calculate/,
-      values: 'this.queue, this.id',
-      start(handoffs, [worker, id]: [object, string]) {
-        const failure = undecided.get(handoffs.find(worker, id) ?? worker);
-        const end = (delay: unknown): void => handoffs.find(worker, id)?.end(delay === -1 ? 'failed' : 'retried', failure?.error);
-        return failure && { fulfilled: end, rejected: () => end(-1) };
+      // If it is rejected, the worker fails the job next.
+      file: workerFile,
+      call: /job\.moveToCompleted/,
+      values: 'this, job',
+      start(handoffs, [worker, job]: [Queue, Job]) {
+        moved.add(job);
+        return { fulfilled: () => handoffs.find(worker, job)?.settle('succeeded') };
       },
+    },
+    {
+      file: workerFile,
+      call: /job\.moveToFailed/,
+      values: 'this, job',
+      start: (handoffs, [worker, job]: [Queue, Job], [error]: [unknown]) => observeFailure(handoffs, worker, job, error),
+    },
+    {
+      file: workerFile,
+      call: /this\.handle(?:Completed|Failed)/,
+      isOptional: true,
+      values: 'this',
+      start: (handoffs, [worker]: [Queue], [, job]: [unknown, Job]) => observeDecision(handoffs, worker, job),
+    },
+    {
+      // In the earlier versions, both are local functions.
+      file: workerFile,
+      call: /handle(?:Completed|Failed)/,
+      isOptional: true,
+      values: 'this, job',
+      start: (handoffs, [worker, job]: [Queue, Job]) => observeDecision(handoffs, worker, job),
     },
     {
       file: /\/classes\/redis-connection\.js$/,
@@ -100,52 +123,61 @@ export const bullmq: Library = {
       call: /this\.worker\.emit/,
       values: 'this.worker',
       start(handoffs, [worker]: [object], [event, ids]: [string, string[]]) {
-        if (event === 'lockRenewalFailed') for (const id of ids) handoffs.find(worker, id)?.expire();
+        if (event !== 'lockRenewalFailed') return;
+        for (const [job, handling] of handoffs.findAll(worker)) if (ids.includes((job as Job).id)) handling.expire();
       },
     },
   ],
 };
 
-/** By handling: its error, while the user's strategy has not said whether to retry. */
-const undecided = new WeakMap<object, { readonly error: unknown }>();
-
 function send(handoffs: Handoffs, queue: Queue, name: unknown, options: unknown): Sent | undefined {
-  const isSet = (key: string): boolean => (dataProperty(options, key) ?? dataProperty(queue.jobsOpts, key)) !== undefined;
-  const isUnique = !['jobId', 'deduplication', 'debounce', 'repeat'].some(isSet);
+  const optionOf = (key: string): unknown => dataProperty(options, key) ?? dataProperty(queue.jobsOpts, key);
+  const isUnique = ['jobId', 'deduplication', 'debounce', 'repeat'].every((key) => optionOf(key) === undefined);
+  // Only a delayed job can be replaced.
+  const isReplacing = dataProperty(optionOf('deduplication'), 'replace') === true && optionOf('delay') !== undefined;
   return handoffs.send({
     channel: queue.name,
     server: redisDatabaseOf(queue.opts.connection),
     name: textOf(name),
-    delayMs: dataProperty(options, 'delay'),
+    delayMs: optionOf('delay'),
+    replaces: isReplacing ? dataProperty(optionOf('deduplication'), 'id') : undefined,
     awaitsId: true,
     isUnique,
   });
 }
 
-function handle(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {
-  const handling = handoffs.handle({
-    items: [
-      {
-        channel: worker.name,
-        id: idOf(job),
-        server: redisDatabaseOf(worker.opts.connection),
-        attempt: job.attemptsStarted ?? job.attemptsMade,
-      },
-    ],
+function deliveryOf(worker: Queue, job: Job): Delivery {
+  const server = redisDatabaseOf(worker.opts.connection);
+  return {
+    items: [{ channel: worker.name, id: idOf(job), server, attempt: job.attemptsStarted ?? job.attemptsMade }],
     name: textOf(job.name),
     handler: worker.processFn,
-    key: [worker, job.id],
-  });
-  const rejected = (error: unknown): void => {
-    const name = `${dataProperty(error, 'name') ?? nameError(error)}`;
-    const attempts = job.attemptsStarted === undefined ? job.attemptsMade : job.attemptsMade + 1;
-    const hasStartsLeft = (job.attemptsStarted ?? 0) < (worker.opts.maxStartedAttempts || Infinity);
-    const mayRetry = attempts < (job.opts.attempts ?? 0) && hasStartsLeft && !job.discarded && name !== 'UnrecoverableError';
-    if (postponements.test(name) || dataProperty(error, 'message') === 'bullmq:rateLimitExceeded') handling.end('skipped');
-    else if (mayRetry && !builtInBackoffs.includes(job.opts.backoff?.type)) undecided.set(handling, { error });
-    else handling.end(mayRetry ? 'retried' : 'failed', error);
+    key: [worker, job],
+    isSettledByLibrary: true,
   };
-  return { returned: () => handling.returned(), fulfilled: () => handling.fulfilled(), rejected };
+}
+
+/** The worker starts to move the job before its first `await`. It does not if it is closing, or if the handler has postponed the job. */
+function observeDecision(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {
+  return {
+    returned() {
+      const handling = moved.has(job) ? undefined : handoffs.find(worker, job);
+      if ((worker.backend ?? worker.connection)?.closing) handling?.leaveUnsettled();
+      else handling?.settle('skipped');
+    },
+  };
+}
+
+function observeFailure(handoffs: Handoffs, worker: Queue, job: Job, error: unknown): CallObserver | undefined {
+  // After an error of the connection, the worker stores the same failure again.
+  if (moved.has(job) && handoffs.find(worker, job) === undefined) return undefined;
+  moved.add(job);
+  const handling = handoffs.find(worker, job) ?? handoffs.handleWithoutHandler({ ...deliveryOf(worker, job), handler: undefined });
+  return {
+    fulfilled: () => handling.settle(job.finishedOn ? 'failed' : 'retried', error),
+    // The worker has lost its lock, so the job stalls and is taken again. Or the handler has finished the job by itself.
+    rejected: () => (job.finishedOn ? handling.leaveUnsettled() : handling.settle('retried', error)),
+  };
 }
 
 function idOf({ queueQualifiedName, id, timestamp }: Job): Id {

@@ -15,6 +15,13 @@ interface Job {
   readonly max_attempts: number;
 }
 
+interface JobEvent {
+  readonly job: Job;
+  readonly error?: unknown;
+  readonly batchJobErrors?: readonly unknown[];
+}
+
+const worker = /\/dist\/worker\.js$/;
 const helpers = /\/dist\/helpers\.js$/;
 
 export const graphileWorker: Library = {
@@ -29,7 +36,7 @@ export const graphileWorker: Library = {
       values: 'identifier, spec',
       start(handoffs, [task, spec]: [unknown, unknown]) {
         const keepsOlderJob = dataProperty(spec, 'jobKeyMode') === 'unsafe_dedupe';
-        return settleWith([send(handoffs, task)], (job: Job) => (keepsOlderJob && job.revision > 0 ? undefined : idOf(job)));
+        return settleWith([send(handoffs, task, spec)], (job: Job) => (keepsOlderJob && job.revision > 0 ? undefined : idOf(job)));
       },
     },
     {
@@ -39,26 +46,42 @@ export const graphileWorker: Library = {
       isOptional: true,
       values: 'jobSpecs',
       start(handoffs, [specs]: [unknown]) {
-        const sends = Array.isArray(specs) ? specs.map((spec) => send(handoffs, dataProperty(spec, 'identifier'))) : [];
+        const sends = Array.isArray(specs) ? specs.map((spec) => send(handoffs, dataProperty(spec, 'identifier'), spec)) : [];
         return settleWith(sends, (jobs: readonly Job[], at) => jobs[at] && idOf(jobs[at]));
       },
     },
     {
-      file: /\/dist\/worker\.js$/,
+      file: worker,
       call: /task/,
       values: 'job, task',
       start: (handoffs, [job, handler]: [Job, unknown]) =>
         handoffs.handle({
           items: [{ channel: job.task_identifier, id: idOf(job), attempt: job.attempts }],
           handler,
-          willRetry: () => job.attempts < job.max_attempts,
+          key: [job],
+          isSettledByLibrary: true,
         }),
+    },
+    {
+      // A task can return a list of promises, which the worker awaits before it emits the verdict.
+      file: worker,
+      call: /events\.emit|safeEmit|\(0,\w+\.safeEmit\)/,
+      start: (handoffs, _, args: readonly unknown[]) => settle(handoffs, args.at(-2), args.at(-1) as JobEvent),
     },
   ],
 };
 
-function send(handoffs: Handoffs, task: unknown): Sent | undefined {
-  return typeof task === 'string' ? handoffs.send({ channel: task, awaitsId: true, isUnique: true }) : undefined;
+function send(handoffs: Handoffs, task: unknown, spec: unknown): Sent | undefined {
+  if (typeof task !== 'string') return undefined;
+  const replaces = dataProperty(spec, 'jobKeyMode') === 'unsafe_dedupe' ? undefined : dataProperty(spec, 'jobKey');
+  return handoffs.send({ channel: task, awaitsId: true, isUnique: true, replaces });
+}
+
+function settle(handoffs: Handoffs, name: unknown, event: JobEvent): void {
+  if (name === 'job:success') handoffs.find(event.job)?.settle('succeeded');
+  if (name !== 'job:error') return;
+  const { job, error, batchJobErrors } = event;
+  handoffs.find(job)?.settle(job.attempts < job.max_attempts ? 'retried' : 'failed', batchJobErrors?.[0] ?? error);
 }
 
 /** The ids of two databases can be equal. */

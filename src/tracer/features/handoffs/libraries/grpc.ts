@@ -86,8 +86,7 @@ export const grpc: Library = {
       file: server,
       inside: /respond/,
       values: 'call, err',
-      start: (handoffs, [call, error]: [ServerCall, unknown]) =>
-        end(handoffs.find(innermost(call)), error ? dataProperty(error, 'code') : 0, error),
+      start: (handoffs, [call, error]: [ServerCall, unknown]) => respond(handoffs.find(innermost(call)), error),
     },
     {
       file: serverCall,
@@ -113,6 +112,14 @@ export const grpc: Library = {
 
 /** Once the call is over for the caller, only the callback of the handler ends its activity. */
 const canceled = new WeakSet<Handling>();
+/** Their callback has passed a response, which the server can still fail to serialize. */
+const responded = new WeakSet<Handling>();
+
+function respond(handling: Handling | undefined, error: unknown): void {
+  if (handling === undefined) return;
+  if (error || canceled.has(handling)) end(handling, error ? dataProperty(error, 'code') : 0, error);
+  else responded.add(handling);
+}
 
 function end(handling: Handling | undefined, code: unknown, error: unknown): void {
   if (handling === undefined || (canceled.has(handling) && code === statuses.indexOf('DEADLINE_EXCEEDED') && !error)) return;
@@ -126,7 +133,8 @@ function cancel(handling: Handling | undefined, call: ServerCall, status: string
   if (handling === undefined || canceled.has(handling)) return;
   canceled.add(handling);
   handling.detail = status;
-  if (call.handler.type === 'unary' || call.handler.type === 'clientStream') handling.expire();
+  const hasCallback = call.handler.type === 'unary' || call.handler.type === 'clientStream';
+  if (hasCallback && !responded.has(handling)) handling.expire();
   else handling.end('succeeded');
 }
 

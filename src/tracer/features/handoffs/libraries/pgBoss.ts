@@ -1,28 +1,22 @@
 // Describes pg-boss. A handler gets a batch of jobs. `insert` learns no ids unless the user asks for them, so its jobs also have payloads.
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import { util } from '../../../base/nodeUtil.ts';
 import { dataProperty } from '../../../base/properties.ts';
-import { makeRoom } from '../../../base/refusals.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { Id } from '../items.ts';
+import type { Id, Outgoing } from '../items.ts';
 import type { Library } from '../library.ts';
 import { jsonPayloadOf } from '../payloads.ts';
+import {
+  commitAttempts,
+  expireAttempts,
+  failAttempts,
+  type Job,
+  type Manager,
+  observeCompletion,
+  startAttempts,
+} from '../pgBossAttempts.ts';
 import { type Sent, settleWith } from '../sent.ts';
-
-interface Manager {
-  readonly queues?: Readonly<Record<string, { readonly retryLimit?: number } | undefined>> | null;
-}
-
-interface Job {
-  readonly id: string;
-  readonly name: string;
-  readonly data: unknown;
-  /** Most of these need `includeMetadata`. Version 9 has no capitals. */
-  readonly retryCount?: number;
-  readonly retrycount?: number;
-  readonly retryLimit?: number;
-  readonly retrylimit?: number;
-}
 
 interface Request {
   readonly name: string;
@@ -35,11 +29,9 @@ interface Inserted {
 
 const file = /\/(?:dist|src)\/manager\.js$/;
 const handling = /#processJobs|onFetch/;
+const takenJobs = "typeof job === 'object' ? job : jobs";
 /** By the request or the list of jobs that the library passes on. */
 const sends = new SafeWeakMap<object, readonly (Sent | undefined)[]>();
-/** By id: how often a job has failed in this thread, for the versions that don't count its attempts. */
-const failures = new Map<string, number>();
-const maxFailures = 10_000;
 
 export const pgBoss: Library = {
   name: 'pg-boss',
@@ -52,7 +44,7 @@ export const pgBoss: Library = {
       inside: /createJob/,
       values: 'arguments[0]',
       start(handoffs, [request]: [Request | string]) {
-        if (typeof request === 'object') sends.set(request, [send(handoffs, request.name)]);
+        if (typeof request === 'object') sends.set(request, [send(handoffs, request.name, request.options)]);
       },
     },
     {
@@ -60,9 +52,9 @@ export const pgBoss: Library = {
       inside: /#?createJob/,
       call: /insert|db\.executeSql/,
       isAwaited: true,
-      values: "typeof request === 'object' ? request : name",
-      start(handoffs, [request]: [Request | string]) {
-        const sent = typeof request === 'string' ? send(handoffs, request) : sends.get(request)?.[0];
+      values: "typeof request === 'object' ? request : name, options",
+      start(handoffs, [request, options]: [Request | string, unknown]) {
+        const sent = typeof request === 'string' ? send(handoffs, request, options) : sends.get(request)?.[0];
         const hasSecondTry = typeof request === 'object' && request.options?.singletonNextSlot;
         return {
           fulfilled: ({ rows }: Inserted) => (rows[0] || !hasSecondTry) && sent?.settle(idOf(rows[0])),
@@ -94,19 +86,35 @@ export const pgBoss: Library = {
     },
     {
       file,
+      inside: /upsert/,
+      call: /this\.#telemetry\.send/,
+      isOptional: true,
+      values: 'request',
+      start(handoffs, [{ name, options }]: [Request]) {
+        const sent = send(handoffs, name, options);
+        return settleWith([sent], ({ jobs }: { jobs: readonly string[] }) => (jobs.length === 1 ? [`${jobs[0]}`] : undefined));
+      },
+    },
+    {
+      file,
+      inside: /flow/,
+      call: /this\.#telemetry\.send/,
+      isOptional: true,
+      values: 'jobs',
+      start: (handoffs, [jobs]: [readonly unknown[]]) =>
+        settleWith(
+          jobs.map((job) => sendInFlow(handoffs, job)),
+          (idsByRef: Record<string, string>, at) => [`${idsByRef[dataProperty(jobs[at], 'ref') as string]}`],
+        ),
+    },
+    {
+      file,
       inside: handling,
       call: /callback/,
       values: 'this, callback',
       start(handoffs, [manager, handler]: [Manager, unknown], [taken]: [Job | Job[]]) {
         const jobs = [taken].flat();
-        if (jobs.length === 0 || isInternal(jobs[0]!.name)) return undefined;
-        const payloadOf = (job: Job): Id | undefined => (handoffs.hashesPayloads ? jsonPayloadOf(job.data) : undefined);
-        return handoffs.handle({
-          items: jobs.map((job) => ({ channel: job.name, id: idOf(job), payload: payloadOf(job), attempt: attemptOf(job) })),
-          handler,
-          key: [taken],
-          willRetry: () => noteFailure(manager, jobs),
-        });
+        return jobs.length === 0 || isInternal(jobs[0]!.name) ? undefined : startAttempts(handoffs, manager, jobs, handler);
       },
     },
     {
@@ -114,37 +122,85 @@ export const pgBoss: Library = {
       file,
       inside: handling,
       call: /(?:\(0,\w+\.)?resolveWithinSeconds\)?/,
-      values: "this, typeof job === 'object' ? job : jobs",
-      start: (handoffs, [manager, taken]: [Manager, Job | Job[]]) => ({
-        rejected: () => handoffs.find(taken)?.expire(noteFailure(manager, [taken].flat()) ? 'retried' : 'failed'),
-      }),
+      values: `this, ${takenJobs}`,
+      start: (_, [manager, jobs]: [Manager, unknown]) => ({ rejected: () => expireAttempts(manager, jobs) }),
+    },
+    {
+      file,
+      inside: handling,
+      call: /this\.complete/,
+      values: `this, ${takenJobs}, typeof transaction === 'object' && transaction !== null`,
+      start: (_, [manager, jobs, isInTransaction]: [Manager, unknown, boolean]) => observeCompletion(manager, jobs, isInTransaction),
+    },
+    {
+      file,
+      inside: handling,
+      call: /transaction\.commit/,
+      isOptional: true,
+      values: 'this, jobs',
+      start: (_, [manager, jobs]: [Manager, unknown]) => ({ fulfilled: () => commitAttempts(manager, jobs) }),
+    },
+    {
+      // It also sees the calls of a handler that completes its own jobs.
+      file,
+      inside: /complete/,
+      call: /this\.#telemetry\.settle/,
+      isOptional: true,
+      values: 'this, id',
+      start: (_, [manager, jobs]: [Manager, unknown]) => observeCompletion(manager, jobs, true),
+    },
+    {
+      file,
+      inside: /fail/,
+      values: 'this, id, data',
+      start: (_, [manager, jobs, output]: [Manager, unknown, unknown]) => failAttempts(manager, jobs, errorIn(output)),
+    },
+    {
+      file,
+      call: /this\.#completeWithOutputs/,
+      isOptional: true,
+      values: 'this',
+      start: (_, [manager]: [Manager], [, items]: [string, unknown]) => observeCompletion(manager, items, false),
+    },
+    {
+      file,
+      inside: /#failWithOutputs/,
+      isOptional: true,
+      values: 'this, items, arguments[2]',
+      start(_, [manager, items, isFinal]: [Manager, readonly { readonly output: unknown }[], boolean | undefined]) {
+        for (const item of items) failAttempts(manager, item, errorIn(item.output), isFinal);
+      },
     },
   ],
 };
 
-function send(handoffs: Handoffs, name: string): Sent | undefined {
-  return isInternal(name) ? undefined : handoffs.send({ channel: name, awaitsId: true });
+function send(handoffs: Handoffs, name: unknown, options: unknown, traits: Partial<Outgoing> = {}): Sent | undefined {
+  if (typeof name !== 'string' || isInternal(name)) return undefined;
+  const retryLimit = dataProperty(options, 'retryLimit');
+  const maxAttempts = Number.isSafeInteger(retryLimit) ? Math.max(0, Number(retryLimit)) + 1 : undefined;
+  return handoffs.send({ channel: name, awaitsId: true, delayMs: delayOf(dataProperty(options, 'startAfter')), maxAttempts, ...traits });
 }
 
 function insert(handoffs: Handoffs, name: unknown, job: unknown): Sent | undefined {
-  if (typeof name !== 'string' || isInternal(name)) return undefined;
-  const payload = handoffs.hashesPayloads ? jsonPayloadOf(dataProperty(job, 'data')) : undefined;
-  return handoffs.send({ channel: name, payload, awaitsId: true });
+  return send(handoffs, name, job, { payload: handoffs.hashesPayloads ? jsonPayloadOf(dataProperty(job, 'data')) : undefined });
 }
 
-/** @returns whether the jobs are known to be retried. Without `includeMetadata`, only the limit of their queue is. */
-function noteFailure({ queues }: Manager, jobs: readonly Job[]): boolean {
-  makeRoom(failures, maxFailures, null);
-  for (const { id } of jobs) failures.set(id, (failures.get(id) ?? 0) + 1);
-  return jobs.every((job) => (retriesOf(job) ?? Infinity) < (job.retryLimit ?? job.retrylimit ?? queues?.[job.name]?.retryLimit ?? 0));
+function sendInFlow(handoffs: Handoffs, job: unknown): Sent | undefined {
+  const waitsForOthers = Number(dataProperty(dataProperty(job, 'dependsOn'), 'length')) > 0;
+  return send(handoffs, dataProperty(job, 'name'), dataProperty(job, 'options'), { waitsForOthers });
 }
 
-function attemptOf(job: Job): number {
-  return (retriesOf(job) ?? failures.get(job.id) ?? -1) + 1;
+/** `startAfter`: seconds or a date, perhaps as a string. The result is 0 for an interval of Postgres, such as `1 hour`. */
+function delayOf(startAfter: unknown): number {
+  if (util.types.isDate(startAfter)) return startAfter.getTime() - Date.now();
+  if (typeof startAfter !== 'string' && typeof startAfter !== 'number') return 0;
+  const isDate = /^\d{4}-\d\d-\d\d/.test(`${startAfter}`);
+  return isDate ? Date.parse(`${startAfter}`) - Date.now() : Number(startAfter) * 1000 || 0;
 }
 
-function retriesOf(job: Job): number | undefined {
-  return job.retryCount ?? job.retrycount;
+/** Any other output of a failed job is its data. */
+function errorIn(output: unknown): unknown {
+  return util.types.isNativeError(output) ? output : undefined;
 }
 
 function idOf(row: { readonly id: string } | undefined): Id | undefined {

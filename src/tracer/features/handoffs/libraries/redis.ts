@@ -1,4 +1,4 @@
-// The clients of Redis: ioredis and node-redis. An entry of a stream has an id. A publication and an item of a list have only a payload.
+// The clients of Redis: ioredis, its fork iovalkey, and node-redis. Only an entry of a stream has an id; other items have only a payload.
 
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
@@ -22,7 +22,7 @@ export const redis: Library = {
   name: 'Redis',
   kind: 'message',
   hasTakers: true,
-  packages: { ioredis: ['5.0', '7'], '@redis/client': ['1.0', '7'] },
+  packages: { ioredis: ['5.0', '7'], iovalkey: ['0.4', '1'], '@redis/client': ['1.0', '7'] },
   points: [
     // A pipeline and a cluster can send a command later, for another caller. So the send is where the command is created.
     {

@@ -2,7 +2,7 @@
 
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { Delivered, Id } from '../items.ts';
+import type { CallObserver, Delivered, Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
@@ -23,6 +23,7 @@ interface Response {
 
 interface Consumer {
   readonly queueUrl: string;
+  readonly shouldDeleteMessages?: boolean;
   readonly handleMessage?: unknown;
   readonly handleMessageBatch?: unknown;
 }
@@ -79,24 +80,65 @@ export const sqs: Library = {
       file: consumer,
       call: /this\.handleMessage(?:Batch)?/,
       values: 'this',
-      // SQS delivers the message again, or moves it to another queue.
       start: (handoffs, [self]: [Consumer], [taken]: [Message | Message[]]) =>
         handoffs.handle({
           items: itemsOf(self.queueUrl, [taken].flat()),
           handler: self.handleMessageBatch ?? self.handleMessage,
           key: [taken],
+          isSettledByLibrary: true,
           willRetry: () => true,
         }),
     },
     {
       file: consumer,
-      inside: /executeHandler/,
-      call: /Promise\.race/,
-      values: 'message',
-      start: (handoffs, [message]: [Message]) => ({ rejected: () => handoffs.find(message)?.expire('retried') }),
+      call: /this\.execute(?:Batch)?Handler/,
+      values: 'this',
+      start: (handoffs, [self]: [Consumer], [taken]: [Message | Message[]]) => observeHandler(handoffs, self, taken),
+    },
+    {
+      file: consumer,
+      call: /this\.deleteMessage(?:Batch)?/,
+      values: "typeof messages === 'object' ? messages : message",
+      start: (handoffs, [taken]: [Message | Message[]], [acknowledged]: [unknown]) => ({
+        // Only the later versions say which messages of a batch SQS has deleted.
+        fulfilled: (deleted: unknown) => settleDeleted(handoffs, taken, deleted ?? acknowledged),
+        rejected: (error) => handoffs.find(taken)?.settle('retried', error),
+      }),
     },
   ],
 };
+
+/** The consumer deletes the messages that this call returns. SQS delivers the others again, or moves them to another queue. */
+function observeHandler(handoffs: Handoffs, self: Consumer, taken: Message | Message[]): CallObserver {
+  return {
+    fulfilled(acknowledged: unknown) {
+      const ids = idsIn(acknowledged);
+      const deletesSome = Array.isArray(taken) ? ids.size > 0 : ids.has(taken.MessageId);
+      if (deletesSome) return;
+      // The program then deletes its messages by itself.
+      if (self.shouldDeleteMessages === false) handoffs.find(taken)?.leaveUnsettled();
+      else settleDeleted(handoffs, taken, []);
+    },
+    rejected(error) {
+      handoffs.find(taken)?.expire();
+      handoffs.find(taken)?.settle('retried', error);
+    },
+  };
+}
+
+function settleDeleted(handoffs: Handoffs, taken: Message | Message[], deleted: unknown): void {
+  const handling = handoffs.find(taken);
+  if (handling === undefined) return;
+  const ids = idsIn(deleted);
+  const areDeleted = [taken].flat().map(({ MessageId }) => ids.has(MessageId));
+  if (areDeleted.includes(false)) handling.detail = 'not deleted from the queue';
+  areDeleted.forEach((isDeleted, item) => void handling.settleItem(item, isDeleted ? 'succeeded' : 'retried'));
+}
+
+/** `messages`: one or several, as the program has returned them. */
+function idsIn(messages: unknown): ReadonlySet<unknown> {
+  return new Set([messages].flat().map((message) => dataProperty(message, 'MessageId')));
+}
 
 /** A FIFO queue drops a duplicate, and responds with the id of the earlier message. So the hash of the body is a part of the id. */
 function idOf({ MessageId, MD5OfMessageBody }: Accepted): Id {

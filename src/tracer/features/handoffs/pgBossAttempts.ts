@@ -1,0 +1,120 @@
+// The attempts of pg-boss's jobs. The library settles each job of a batch by its id, and so can the handler.
+
+import type { ActivityOutcome } from '../../../model/vocabulary.ts';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { dataProperty } from '../../base/properties.ts';
+import { makeRoom } from '../../base/refusals.ts';
+import type { Handling } from './handling.ts';
+import type { Handoffs } from './handoffs.ts';
+import type { CallObserver } from './items.ts';
+import { jsonPayloadOf } from './payloads.ts';
+
+export interface Manager {
+  readonly queues?: Readonly<Record<string, { readonly retryLimit?: number } | undefined>> | null;
+}
+
+export interface Job {
+  readonly id: string;
+  readonly name: string;
+  readonly data: unknown;
+  /** Most of these need `includeMetadata`. Version 9 has no capitals. */
+  readonly retryCount?: number;
+  readonly retrycount?: number;
+  readonly retryLimit?: number;
+  readonly retrylimit?: number;
+}
+
+/** Version 9 has `updated`, and only the latest versions have the ids. */
+interface Completion {
+  readonly affected?: number;
+  readonly updated?: number;
+  readonly settled?: readonly string[];
+}
+
+interface Attempt {
+  readonly id: string;
+  readonly handling: Handling;
+  readonly item: number;
+  readonly retries: number | undefined;
+  /** Without `includeMetadata`, only the limit of its queue is known. */
+  readonly hasRetriesLeft: boolean;
+  isCompleted: boolean;
+}
+
+/** By manager and by id: the attempts without a verdict. */
+const open = new SafeWeakMap<Manager, Map<unknown, Attempt>>();
+/** By id: how often a job has failed in this thread, for the versions that don't count its attempts. */
+const failures = new Map<string, number>();
+const maxFailures = 10_000;
+
+export function startAttempts(handoffs: Handoffs, manager: Manager, jobs: readonly Job[], handler: unknown): Handling {
+  if (!open.has(manager)) open.set(manager, new Map());
+  const attempts = open.get(manager)!;
+  // An earlier attempt that is still open has lost its claim.
+  for (const earlier of jobs.flatMap(({ id }) => attempts.get(id) ?? [])) {
+    earlier.handling.expire();
+    settle(manager, earlier, 'retried');
+  }
+
+  const items = jobs.map((job) => ({
+    channel: job.name,
+    id: [`${job.id}`],
+    payload: handoffs.hashesPayloads ? jsonPayloadOf(job.data) : undefined,
+    attempt: (retriesOf(job) ?? failures.get(job.id) ?? -1) + 1,
+  }));
+  const handling = handoffs.handle({ items, handler, isSettledByLibrary: true });
+  for (const [item, job] of jobs.entries()) {
+    const retries = retriesOf(job);
+    const limit = job.retryLimit ?? job.retrylimit ?? manager.queues?.[job.name]?.retryLimit ?? 0;
+    attempts.set(job.id, { id: job.id, handling, item, retries, hasRetriesLeft: (retries ?? Infinity) < limit, isCompleted: false });
+  }
+  return handling;
+}
+
+/** `jobs`, here and below: an id or a job, or a list of them. */
+export function expireAttempts(manager: Manager, jobs: unknown): void {
+  for (const { handling } of findAttempts(manager, jobs)) handling.expire();
+}
+
+export function failAttempts(manager: Manager, jobs: unknown, error: unknown, isFinal = false): void {
+  for (const attempt of findAttempts(manager, jobs)) {
+    makeRoom(failures, maxFailures, null);
+    failures.set(attempt.id, (failures.get(attempt.id) ?? 0) + 1);
+    settle(manager, attempt, attempt.hasRetriesLeft && !isFinal ? 'retried' : 'failed', error);
+  }
+}
+
+/** Observes a call that completes jobs. Within a transaction, a failure can still follow, so only its commit settles them. */
+export function observeCompletion(manager: Manager, jobs: unknown, isInTransaction: boolean): CallObserver {
+  const attempts = findAttempts(manager, jobs);
+  return {
+    fulfilled(response: Completion | undefined) {
+      const hasAll = (response?.affected ?? response?.updated ?? 0) >= attempts.length;
+      const settled = new Set(response?.settled);
+      for (const attempt of attempts) attempt.isCompleted ||= hasAll || settled.has(attempt.id);
+      if (!isInTransaction) commitAttempts(manager, jobs);
+    },
+  };
+}
+
+/** A job that was not completed has been canceled, deleted or settled by other code. */
+export function commitAttempts(manager: Manager, jobs: unknown): void {
+  for (const attempt of findAttempts(manager, jobs)) settle(manager, attempt, attempt.isCompleted ? 'succeeded' : 'unknown');
+}
+
+function settle(manager: Manager, attempt: Attempt, outcome: ActivityOutcome, error?: unknown): void {
+  open.get(manager)!.delete(attempt.id);
+  attempt.handling.settleItem(attempt.item, outcome, error);
+}
+
+function findAttempts(manager: Manager, jobs: unknown): readonly Attempt[] {
+  return [jobs].flat().flatMap((job) => {
+    const attempt = open.get(manager)?.get(typeof job === 'string' ? job : dataProperty(job, 'id'));
+    const retries = dataProperty(job, 'retryCount') ?? attempt?.retries;
+    return attempt !== undefined && retries === attempt.retries ? [attempt] : [];
+  });
+}
+
+function retriesOf(job: Job): number | undefined {
+  return job.retryCount ?? job.retrycount;
+}
