@@ -1,7 +1,8 @@
-// Exports a trace as OpenTelemetry spans: threads, activities, calls of the user's async functions, and both ends of each message.
+// Exports a trace as OpenTelemetry spans: threads, activities, calls of the user's async functions, and both ends of other messages.
 // Each flow is one trace. The threads, with the work that belongs to no flow, are one more.
 
 import { findAncestor } from '../analysis/ancestors.ts';
+import { outcomeOfAttempt } from '../analysis/attribution/attempts.ts';
 import { callOfRequest, causeOfActivity } from '../analysis/attribution/caused.ts';
 import { causesOfActivity, sendsOf } from '../analysis/attribution/handoffs.ts';
 import { ownerOfStart, remoteOwnerOf } from '../analysis/attribution/remoteWork.ts';
@@ -10,12 +11,13 @@ import { startsOf } from '../analysis/attribution/startedSpans.ts';
 import { errorBehind } from '../analysis/errors/errorBehind.ts';
 import { errorText, type RecordedError, rejectionOf } from '../analysis/errors/recordedErrors.ts';
 import { firstOfFlow } from '../analysis/flows/flows.ts';
+import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { isFailedActivity } from '../layout/activityRows.ts';
-import { activityCode, coroutineCodes, eventCode, outcomeCode, ownerCodes, spanCode, transportCode } from '../model/codes.ts';
+import { activityCode, coroutineCodes, outcomeCode, ownerCodes, spanCode, transportCode } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { Send } from '../model/trace/handoffs.ts';
-import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { isFailure } from '../model/trace/hasOutcome.ts';
+import type { MessageIndex, SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
 import { sourceLocation } from '../model/trace/sourceLocation.ts';
 import { sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
@@ -23,6 +25,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import { isUserCall } from '../model/userCode.ts';
 import { deliveriesOf } from './deliveries.ts';
 import type { JsonObject } from './import/jsonObjects.ts';
+import { describeCall } from './otlpCalls.ts';
 import { type Attributes, otlpSpanKinds, otlpStatuses } from './otlpCodes.ts';
 import { describeHandler, describeSent } from './otlpHandoffs.ts';
 import { callAttribute } from './valueLines.ts';
@@ -47,7 +50,10 @@ interface Span {
   readonly startNs: number;
   /** NaN if it has not ended. */
   readonly endNs: number;
+  /** Set if it has failed: the description of its status, which may be empty. */
   readonly error?: string | undefined;
+  /** The status or code of its failure. The class of its exception, if it has one, says more. */
+  readonly errorCode?: string | undefined;
   readonly exception?: RecordedError | null | undefined;
   readonly attributes?: Attributes;
   readonly links?: readonly Ids[];
@@ -56,11 +62,6 @@ interface Span {
 /** The default of the SDKs. */
 const batchSpans = 512;
 const presumed: Attributes = { 'trace_concurrency.basis': 'presumed' };
-const kindsOfActivities: Readonly<Record<number, number>> = {
-  [spanCode.request]: otlpSpanKinds.server,
-  [spanCode.outgoing]: otlpSpanKinds.client,
-  [spanCode.command]: otlpSpanKinds.client,
-};
 
 /** The spans that overlap the range. Their ids are the same in each export of a trace. */
 export function* otlpBatches(trace: Trace, range: TimeRange, hash: Hash): Generator<OtlpBatch, void> {
@@ -174,23 +175,27 @@ class Spans {
     const trace = this.#trace;
     const { spans, strings } = trace;
     const name = strings[spans.name[span]];
-    const status = spans.status[span];
     const parent = this.#parentOf(span);
     const ids = this.#idsOfActivity(span);
     const causes = causesOfActivity(trace, span);
-    const handler = causes.length === 0 ? undefined : describeHandler(name, causes);
+    const hasEnded = spans.outcome[span] !== activityCode.unfinished;
+    const detail = strings[spans.detail[span]];
+    const described = causes.length === 0 ? describeCall(trace, span) : describeHandler(name, hasEnded ? detail : undefined, causes);
+    const hasFailed = isFailure(spans.kind[span], outcomeOfAttempt(trace, span)) || described?.errorCode !== undefined;
     const isPresumed = causes.some(({ owner }) => owner?.basis === 'presumed');
     return {
       thread: spans.thread[span],
       ids,
       parent: ids.traceId === parent.traceId ? parent : undefined,
-      name: handler?.name ?? name,
-      kind: handler?.kind ?? kindsOfActivities[spans.kind[span]] ?? otlpSpanKinds.internal,
+      name: described?.name ?? name,
+      kind: described?.kind ?? otlpSpanKinds.internal,
       startNs: spans.startNs.at(span),
-      endNs: spans.outcome[span] === activityCode.unfinished ? Number.NaN : spans.endNs.at(span),
-      error: isFailedActivity(trace, span) ? strings[spans.detail[span]] : undefined,
+      endNs: hasEnded ? spans.endNs.at(span) : Number.NaN,
+      error: hasFailed ? detail : undefined,
+      // The detail of a test or of an imported span is a message.
+      errorCode: described && (described.errorCode ?? detail),
       exception: errorBehind(trace, span),
-      attributes: { ...handler?.attributes, ...(status > 0 && { 'http.response.status_code': status }), ...(isPresumed && presumed) },
+      attributes: { ...described?.attributes, ...(isPresumed && presumed) },
       links: causes.flatMap(({ send }) => (send === null ? [] : [this.#idsOfSend(send)])),
     };
   }
@@ -204,21 +209,21 @@ class Spans {
   #ofSend(send: Send): Span {
     const { thread, fact, settled } = send;
     return {
-      ...describeSent(fact),
+      ...describeSent(send),
       thread,
       ids: this.#idsOfSend(send),
       parent: this.#around(thread, fact.task, ownerOfSend(this.#trace, send)),
       startNs: fact.timeNs,
       endNs: (settled ?? fact).timeNs,
       error: settled?.failure || undefined,
+      errorCode: settled?.failure,
     };
   }
 
   *#ofMessages(range: TimeRange): Generator<Span, void> {
     const trace = this.#trace;
-    for (const [index, { send, receive, name, isPresumed }] of deliveriesOf(trace, range).entries()) {
-      // Its send and its handler have spans.
-      if (trace.events.kind[send] === eventCode.send && trace.events.detail[send] === transportCode.broker) continue;
+    for (const [index, { send, receive, name, message, isPresumed }] of deliveriesOf(trace, range).entries()) {
+      if (hasOtherSpans(trace, message)) continue;
       const attributes = isPresumed ? presumed : {};
       let parent = this.#around(threadOfEvent(trace, send), trace.events.task[send]);
       for (const [event, kind] of [
@@ -234,17 +239,31 @@ class Spans {
   }
 }
 
+/** Whether the message is a part of a job, a request or a remote call, whose both ends have their own spans. */
+function hasOtherSpans(trace: Trace, message: MessageIndex): boolean {
+  const transport = trace.messages.transport[message];
+  // No record says which message of HTTP/2 has carried a call.
+  if (transport === transportCode.http2) return librariesOf(trace).has('gRPC');
+  return transport === transportCode.broker || transport === transportCode.http;
+}
+
+const librariesOf = oncePerTrace((trace) => new Set(sendsOf(trace).map(({ fact }) => fact.library)));
+
 function batchOf(trace: Trace, spans: readonly Span[]): OtlpBatch {
   const originNs = BigInt(Math.max(1, Date.parse(trace.header.startedAt) || 0)) * 1_000_000n;
   const timeOf = (ns: number): string => String(originNs + BigInt(Math.round(Number.isNaN(ns) ? trace.header.durationNs : ns)));
-  const jsonOf = ({ ids, parent, name, kind, startNs, endNs, error, exception, attributes, links }: Span): JsonObject => ({
+  const jsonOf = ({ ids, parent, name, kind, startNs, endNs, error, errorCode, exception, attributes, links }: Span): JsonObject => ({
     ...ids,
     parentSpanId: parent?.spanId,
     name,
     kind,
     startTimeUnixNano: timeOf(startNs || 0),
     endTimeUnixNano: timeOf(endNs),
-    attributes: listOf({ ...attributes, ...(Number.isNaN(endNs) && { 'trace_concurrency.outcome': 'unfinished' }) }),
+    attributes: listOf({
+      ...attributes,
+      ...(error !== undefined && { 'error.type': exception?.facts.className || errorCode || '_OTHER' }),
+      ...(Number.isNaN(endNs) && { 'trace_concurrency.outcome': 'unfinished' }),
+    }),
     events: exception
       ? [
           {

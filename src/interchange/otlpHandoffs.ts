@@ -2,14 +2,8 @@
 
 import type { Cause } from '../analysis/attribution/handoffs.ts';
 import type { Observation } from '../model/facts/observations.ts';
-import type { Attributes } from './otlpCodes.ts';
-import { otlpSpanKinds } from './otlpCodes.ts';
-
-interface Described {
-  readonly name: string;
-  readonly kind: number;
-  readonly attributes: Attributes;
-}
+import type { Send } from '../model/trace/handoffs.ts';
+import { type Described, otlpSpanKinds } from './otlpCodes.ts';
 
 type Handoff = Observation<'handoffSent' | 'handoffReceived'>;
 
@@ -20,15 +14,15 @@ const systems: ReadonlyMap<string, string> = new Map([
   ['sqs', 'aws_sqs'],
 ]);
 
-export function describeSent(fact: Observation<'handoffSent'>): Described {
-  if (fact.handoff === 'rpc') return describeCall(fact, [fact.channel, fact.name].filter(Boolean).join('/'), otlpSpanKinds.client);
-  return describeMessage(fact, 'send', otlpSpanKinds.producer);
+export function describeSent({ fact, settled }: Send): Described {
+  if (fact.handoff !== 'rpc') return describeMessage(fact, 'send', otlpSpanKinds.producer);
+  return describeRpc(fact, [fact.channel, fact.name].filter(Boolean).join('/'), otlpSpanKinds.client, settled?.failure);
 }
 
-/** `name`: of the activity. `causes`: at least one. */
-export function describeHandler(name: string, causes: readonly Cause[]): Described {
+/** `name`, `detail`: of the activity; the latter is undefined if it has not ended. `causes`: at least one. */
+export function describeHandler(name: string, detail: string | undefined, causes: readonly Cause[]): Described {
   const { received } = causes[0];
-  if (received.handoff === 'rpc') return describeCall(received, name, otlpSpanKinds.server);
+  if (received.handoff === 'rpc') return describeRpc(received, name, otlpSpanKinds.server, detail);
   const described = describeMessage(received, 'process', otlpSpanKinds.consumer);
   const attributes = {
     ...described.attributes,
@@ -41,7 +35,7 @@ export function describeHandler(name: string, causes: readonly Cause[]): Describ
 
 function describeMessage(fact: Handoff, operation: 'send' | 'process', kind: number): Described {
   const attributes = {
-    'messaging.system': systemOf(fact),
+    'messaging.system.name': systemOf(fact),
     'messaging.destination.name': fact.channel,
     'messaging.operation.name': operation,
     'messaging.operation.type': operation,
@@ -49,11 +43,12 @@ function describeMessage(fact: Handoff, operation: 'send' | 'process', kind: num
   return { name: `${operation} ${fact.channel}`, kind, attributes };
 }
 
-function describeCall(fact: Handoff, path: string, kind: number): Described {
+/** `failure`: empty after a success. Only gRPC's is a status code. */
+function describeRpc(fact: Handoff, path: string, kind: number, failure: string | undefined): Described {
   const name = path.replace(/^\//, '');
-  const slash = name.lastIndexOf('/');
-  const service = slash < 0 ? {} : { 'rpc.service': name.slice(0, slash) };
-  return { name, kind, attributes: { 'rpc.system': systemOf(fact), ...service, 'rpc.method': name.slice(slash + 1) } };
+  const system = systemOf(fact);
+  const status = system === 'grpc' && failure !== undefined ? { 'rpc.status_code': failure || 'OK' } : undefined;
+  return { name, kind, attributes: { 'rpc.system.name': system, 'rpc.method': name, ...status } };
 }
 
 function systemOf({ library }: Handoff): string {

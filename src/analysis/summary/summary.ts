@@ -57,7 +57,7 @@ export interface Summary {
   readonly gaps: readonly string[];
 }
 
-interface SummaryCounts {
+export interface SummaryCounts {
   readonly machines: number;
   readonly processes: number;
   readonly threads: number;
@@ -143,7 +143,7 @@ export function summarizeTrace(trace: Trace, totals: RunTotals = totalsOfTrace(t
   return { ...summary, threads };
 }
 
-function countAll({ lanes, threads, counts, messages, header }: RunTotals): SummaryCounts {
+export function countAll({ lanes, threads, counts, messages, header }: RunTotals): SummaryCounts {
   const lanesOf = (kind: string): number => lanes.filter((lane) => lane.kind === kind).length;
   const { tasks, slices, waits, events } = counts;
   return {

@@ -7,14 +7,15 @@ import { constants, gunzipSync } from 'node:zlib';
 import { describeSystemError } from '../../host/errors.ts';
 import { decodeText } from '../../host/files/decodeText.ts';
 import { ImportError, importLimits } from '../../interchange/import/importError.ts';
-import { type ImportOptions, type ImportResult, importContent } from '../../interchange/import/importFile.ts';
+import { type ImportOptions, importContent } from '../../interchange/import/importFile.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 
 type Options = Omit<ImportOptions, 'file' | 'modifiedMs'>;
 
 const tooLarge = (): ImportError => new ImportError('', `at most ${importLimits.bytes / 1e6} MB`, 'more', 'import a part of the file');
 
 /** Returns the text of the error if the file can't be imported. */
-export function importPath(path: string, options: Options): ImportResult | string {
+export function importPath(path: string, options: Options): RecordedRun | string {
   try {
     const { bytes, modifiedMs } = readLimited(path);
     return importBytes(bytes, { ...options, file: basename(path), modifiedMs });
@@ -26,7 +27,7 @@ export function importPath(path: string, options: Options): ImportResult | strin
 }
 
 /** `timeoutMs`: a log can bring its own regular expression, which can take forever. @throws ImportError */
-export function importBytes(bytes: Buffer, options: ImportOptions, timeoutMs?: number): ImportResult {
+export function importBytes(bytes: Buffer, options: ImportOptions, timeoutMs?: number): RecordedRun {
   const isPacked = bytes[0] === 0x1f && bytes[1] === 0x8b;
   const content = decode(isPacked ? gunzip(bytes) : bytes);
   const timeout = timeoutMs ?? 10_000 + Math.round(content.length / 1000);

@@ -1,17 +1,21 @@
 // `trace-concurrency import`: converts the trace or log of another tool.
 
+import { countAll } from '../../analysis/summary/summary.ts';
 import { makeRunId } from '../../host/launch/prepareRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { packRun } from '../../host/traces/packRun.ts';
-import { fileFormatLabels, fileFormats } from '../../interchange/importFormats.ts';
-import { formatQuantity } from '../../text/format.ts';
+import { type FileFormat, fileFormatLabels, sourceOf } from '../../model/stored/imported.ts';
+import { totalsOf } from '../../replay/totals/runTotals.ts';
 import { importHelp } from '../formats/help.ts';
 import { loadFormats } from '../formats/loadFormats.ts';
 import type { Installation } from '../installation.ts';
 import { refuseToReplace, writeOutput } from '../output/output.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { countTexts } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
+
+const fileFormats = Object.keys(fileFormatLabels) as readonly FileFormat[];
 
 export const importSubcommand: Subcommand = {
   help: importHelp,
@@ -29,12 +33,11 @@ async function importFile({ positionals, values }: ParsedOptions, installation: 
   if (format !== given) throw new UsageError(`unknown format "${given}", expected ${fileFormats.join(', ')}`);
   if ((format ?? 'shiviz') !== 'shiviz' && (parser ?? delimiter) !== undefined)
     throw new UsageError('--parser and --delimiter apply only to --format shiviz');
-  const result = loadFormats(installation).importPath(path, { runId: makeRunId(), format, parser, delimiter });
-  if (typeof result === 'string') throw new UsageError(`${path}: ${result}`);
-  const { run, events, messages } = result;
+  const run = loadFormats(installation).importPath(path, { runId: makeRunId(), format, parser, delimiter });
+  if (typeof run === 'string') throw new UsageError(`${path}: ${run}`);
   await writeOutput(out, packRun(run), 0o600);
-  const origin = run.manifest.imported!;
-  const counts = `${formatQuantity(events, 'event')} and ${formatQuantity(messages, 'message')} of ${formatQuantity(run.threads.length, 'node')}`;
-  for (const line of [`Imported ${counts} (${fileFormatLabels[result.format]}) into ${out}`, ...origin.notes])
+  const source = sourceOf(run.manifest.imported!);
+  const counts = countTexts(countAll(totalsOf(run.manifest, run.threads))).join(' · ');
+  for (const line of [`Imported ${source.file} (${fileFormatLabels[source.format]}) into ${out}`, counts, ...source.notes])
     process.stderr.write(`${printable(line)}\n`);
 }

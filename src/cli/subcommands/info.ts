@@ -4,6 +4,7 @@ import { type Summary, summarize, summarizeTrace } from '../../analysis/summary/
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
+import { sourceOf } from '../../model/stored/imported.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
@@ -76,6 +77,7 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
     lanes,
     writeModes: totals.threads.map(({ pid, threadId, writeMode }) => ({ pid, threadId, writeMode })),
     ...summary,
+    ...(summary.imported && { imported: sourceOf(summary.imported) }),
     level: totals.header.level,
   };
 }

@@ -1,7 +1,15 @@
 // Formats the summary of a run for a terminal.
 
 import { cpuTime } from '../../analysis/account/threadStates.ts';
-import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
+import type {
+  FunctionSummary,
+  MachineUse,
+  NeverSettled,
+  StallSummary,
+  Summary,
+  SummaryCounts,
+  TransportSummary,
+} from '../../analysis/summary/summary.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeExit, describeRuns, describeSave } from '../../report/outcome.ts';
@@ -35,16 +43,22 @@ export function summaryLines(summary: Summary, style: TextStyle): readonly strin
   ];
 }
 
-function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly string[] {
-  const { machines, processes, threads, tasks, events, messages } = summary.counts;
-  const counts = [
+export function countTexts(
+  { machines, processes, threads, tasks, events, messages }: SummaryCounts,
+  hasInstances = false,
+): readonly string[] {
+  return [
     formatQuantity(machines, 'machine'),
     formatQuantity(processes, 'process', 'processes'),
     formatQuantity(threads, 'thread'),
     formatQuantity(tasks, 'task'),
     formatQuantity(events, 'event'),
-    formatQuantity(messages, 'message') + (summary.hasInstances ? ' apart from those between instances' : ''),
+    formatQuantity(messages, 'message') + (hasInstances ? ' apart from those between instances' : ''),
   ];
+}
+
+function overviewLines(summary: Summary, { colors, width }: TextStyle): readonly string[] {
+  const counts = countTexts(summary.counts, summary.hasInstances);
   const { ended, trigger } = summary;
   return [
     ...(ended === null && trigger !== undefined ? [] : [exitText(summary, colors)]),

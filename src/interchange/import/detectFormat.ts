@@ -1,6 +1,6 @@
 // Tells the format of another tool's file from its content, and names the JSON formats that can't be imported.
 
-import type { FileFormat } from '../importFormats.ts';
+import type { FileFormat } from '../../model/stored/imported.ts';
 import { ImportError, quote } from './importError.ts';
 import { firstFields } from './jsonObjects.ts';
 

@@ -1,9 +1,9 @@
 // Converts the file of another tool into a recorded run.
 
 import { formatVersion } from '../../model/stored/container.ts';
+import { type FileFormat, originOf } from '../../model/stored/imported.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
-import { type FileFormat, fileFormatLabels, storedFormatOf } from '../importFormats.ts';
 import { detectFormat, refuseUnknownJson } from './detectFormat.ts';
 import { checkCount, ImportError } from './importError.ts';
 import { readChrome } from './readChrome.ts';
@@ -23,19 +23,12 @@ export interface ImportOptions extends ShivizOptions {
   readonly format?: FileFormat | undefined;
 }
 
-export interface ImportResult extends Pick<Imported, 'events' | 'messages'> {
-  readonly run: RecordedRun;
-  readonly format: FileFormat;
-}
-
 /** `content`: a text with `\n` as its line break, or bytes that are no text. @throws ImportError */
-export function importContent(content: string | Uint8Array, options: ImportOptions): ImportResult {
+export function importContent(content: string | Uint8Array, options: ImportOptions): RecordedRun {
   const { runId, file, modifiedMs } = options;
-  const { format, threads, notes, startedMs = modifiedMs, events, messages } = read(content, options);
+  const { format, threads, notes, startedMs = modifiedMs } = read(content, options);
   // An imported run has no sections, so it is always loaded as a whole.
   checkCount(countRecords({ threads }), maxLoadedRecords, 'records');
-  const stored = storedFormatOf(format);
-  const conversion = stored === format ? [] : [`The spans were converted to OTLP from ${fileFormatLabels[format]}.`];
   const manifest = {
     version: formatVersion,
     runId,
@@ -45,9 +38,9 @@ export function importContent(content: string | Uint8Array, options: ImportOptio
     cwd: '',
     level: 'full',
     machine: { hostname: file, platform: '', architecture: '', cpuModel: '', cpus: 0, memoryBytes: 0 },
-    imported: { format: stored, file, notes: [...conversion, ...notes] },
+    imported: originOf(format, file, notes),
   } as const;
-  return { run: { manifest, threads, damage: null }, format, events, messages };
+  return { manifest, threads, damage: null };
 }
 
 function chooseFormat(content: string | Uint8Array, { format, parser, delimiter }: ImportOptions): FileFormat | undefined {

@@ -5,6 +5,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { isSecret } from '../../model/texts/secretNames.ts';
 import { mask } from '../../model/texts/secrets.ts';
+import { formatCount } from '../../text/format.ts';
 import { checkCount, ImportError, importLimits, leftOut, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitObjects } from './jsonObjects.ts';
 import type { Imported, SpanEnd } from './threadWriter.ts';
@@ -13,7 +14,7 @@ import { type Moment, TimedDraft } from './timedDraft.ts';
 type Role = 'slice' | 'begin' | 'end' | 'mark' | 'flowStart' | 'flowStep' | 'flowEnd';
 
 const roles: ReadonlyMap<unknown, Role> = new Map(
-  Object.entries({ slice: 'X', begin: 'BbS', end: 'EeF', mark: 'iInR', flowStart: 's', flowStep: 't', flowEnd: 'f' }).flatMap(
+  Object.entries({ slice: 'X', begin: 'BbS', end: 'EeF', mark: 'iInRTp', flowStart: 's', flowStep: 't', flowEnd: 'f' }).flatMap(
     ([role, phases]) => [...phases].map((phase) => [phase, role as Role] as const),
   ),
 );
@@ -56,6 +57,7 @@ export function readChrome(text: string, runId: string): Imported {
       entries.push({ ...entry, key: `bound ${textIn(event.bind_id)}`, role: event.flow_in ? 'flowStep' : 'flowStart' });
   });
   const unpaired = addEntries(draft, entries);
+  for (const entry of unpaired) draft.mark(entry, entry.role === 'end' ? `end of ${entry.name || 'a slice'}` : entry.name);
   const imported = draft.finish(runId, (pid, tid) =>
     tid === undefined ? names.get(pid) || `process ${pid}` : names.get(`${pid} ${tid}`) || `thread ${tid}`,
   );
@@ -64,7 +66,9 @@ export function readChrome(text: string, runId: string): Imported {
     notes: [
       ...notes,
       ...imported.notes,
-      ...leftOut(unpaired, 'event', 'whose other end is not in the file'),
+      ...(unpaired.length === 0
+        ? []
+        : [`The import added a mark for each event whose other end is not in the file (${formatCount(unpaired.length)}).`]),
       ...leftOut(others, 'event', 'of other kinds, such as counters and samples'),
     ],
   };
@@ -98,11 +102,11 @@ function keyOf({ ph, pid, tid, cat, name, id, id2, scope }: JsonObject, role: Ro
   return [isLocal ? pid : '', cat, name, scope, id ?? local ?? global].map(textIn).join('\n');
 }
 
-/** Returns the number of ends and flow events without a partner. */
-function addEntries(draft: TimedDraft, entries: Entry[]): number {
+/** Returns the ends and the events of flows that have no partner. A begin without an end is a span that stays open. */
+function addEntries(draft: TimedDraft, entries: Entry[]): readonly Entry[] {
   const open = new Map<string, Entry[]>();
   const flows = new Map<string, Entry>();
-  let unpaired = 0;
+  const unpaired: Entry[] = [];
   for (const entry of entries.sort((a, b) => a.timeNs - b.timeNs)) {
     const { role, key, name, timeNs } = entry;
     if (role === 'slice') draft.span(entry, timeNs + entry.durationNs, name, endOf(entry));
@@ -110,16 +114,19 @@ function addEntries(draft: TimedDraft, entries: Entry[]): number {
     else if (role === 'begin') entryOf(open, key, () => []).push(entry);
     else if (role === 'end') {
       const begin = open.get(key)?.pop();
-      if (begin === undefined) unpaired++;
+      if (begin === undefined) unpaired.push(entry);
       else draft.span(begin, timeNs, begin.name, endOf(begin, entry));
     } else {
       const before = flows.get(key);
       if (role !== 'flowStart' && before !== undefined) draft.message(before, entry, before.name);
-      else if (role !== 'flowStart' || before?.role === 'flowStart') unpaired++;
+      else if (role !== 'flowStart') unpaired.push(entry);
+      else if (before?.role === 'flowStart') unpaired.push(before);
       if (role === 'flowEnd') flows.delete(key);
       else flows.set(key, entry);
     }
   }
   for (const begins of open.values()) for (const begin of begins) draft.span(begin, Number.NaN, begin.name);
-  return unpaired + [...flows.values()].filter(({ role }) => role === 'flowStart').length;
+  const starts = [...flows.values()].filter(({ role }) => role === 'flowStart');
+  // A slice that is bound to a flow has been imported as a span.
+  return [...unpaired, ...starts].filter(({ key }) => !key.startsWith('bound '));
 }

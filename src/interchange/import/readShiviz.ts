@@ -30,7 +30,7 @@ export function readShiviz(text: string, runId: string, options: ShivizOptions):
     throw new ImportError(place, expected, quote(first?.[0]), 'describe the lines of a log with --parser');
   }
   const threads: RecordedThread[] = [];
-  let [startNs, events, messages] = [0, 0, 0];
+  let [startNs, events] = [0, 0];
   for (const execution of executions) {
     const { events: own, order } = execution;
     const endNs = startNs + (order.depth.reduce((most, depth) => Math.max(most, depth), 0) + 1) * stepNs;
@@ -43,10 +43,9 @@ export function readShiviz(text: string, runId: string, options: ShivizOptions):
     }
     startNs = endNs;
     events += own.host.length;
-    messages += order.senders.reduce((sum, sender) => sum + (sender < 0 ? 0 : 1), 0);
     checkCount(events, importLimits.events, 'events');
   }
-  return { threads, events, messages, notes: notesOf(text, syntax, all) };
+  return { threads, notes: notesOf(text, syntax, all) };
 }
 
 function notesOf(text: string, { isGuessed, parser }: ShivizSyntax, executions: readonly Execution[]): readonly string[] {

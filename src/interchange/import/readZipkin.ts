@@ -16,7 +16,7 @@ export function readZipkin(text: string, runId: string): Imported {
   const { timed, untimed } = joinParts(found);
   if (timed.length === 0 && untimed > 0) throw new ImportError('', 'a span with a timestamp', `${untimed} without one`);
   const spans = new SpanSet();
-  for (const span of separateSharedSpans(withInstances(timed))) spans.add(span);
+  for (const span of withInstances(timed)) spans.add(span);
   return spans.convert(runId, [...notes, ...leftOut(untimed, 'span', 'without a timestamp')]);
 }
 
@@ -78,16 +78,4 @@ function withInstances(spans: readonly OtlpSpan[]): readonly OtlpSpan[] {
   return [...Map.groupBy(spans, ({ service }) => service).values()].flatMap((own) =>
     new Set(own.map(({ instance }) => instance).filter(Boolean)).size > 1 ? own : own.map((span) => ({ ...span, instance: '' })),
   );
-}
-
-/** The server of a call can share the id of its client. It then becomes a child of the client, and the parent of the spans in its process. */
-function separateSharedSpans(spans: readonly OtlpSpan[]): readonly OtlpSpan[] {
-  const clients = new Set(spans.filter(({ kind }) => kind === otlpSpanKinds.client).map(({ key }) => key));
-  const isShared = ({ kind, key }: OtlpSpan): boolean => kind === otlpSpanKinds.server && clients.has(key);
-  const keyIn = ({ service, instance }: OtlpSpan, key: string | null): string => `${key}\n${service}\n${instance}`;
-  const shared = new Set(spans.filter(isShared).map((span) => keyIn(span, span.key)));
-  return spans.map((span) => {
-    if (isShared(span)) return { ...span, key: keyIn(span, span.key), parent: span.key };
-    return shared.has(keyIn(span, span.parent)) ? { ...span, parent: keyIn(span, span.parent) } : span;
-  });
 }

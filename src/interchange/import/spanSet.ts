@@ -1,13 +1,14 @@
 // Converts the spans of distributed traces. Each instance of a service becomes a node, and a span whose parent is in another one a message.
 
 import { activityCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { otlpSpanKinds, otlpStatuses } from '../otlpCodes.ts';
 import { checkCount, importLimits, leftOut } from './importError.ts';
 import type { OtlpSpan } from './otlpSpans.ts';
 import type { Imported } from './threadWriter.ts';
 import { type Moment, TimedDraft } from './timedDraft.ts';
 
-/** Keeps the first span with each id. */
+/** Keeps one copy of each span. Different spans can share an id, as a call and its server, or the receives of one message, do in Zipkin. */
 export class SpanSet {
   readonly #spans = new Map<string, OtlpSpan>();
   #repeated = 0;
@@ -18,15 +19,41 @@ export class SpanSet {
 
   /** @throws ImportError */
   add(span: OtlpSpan): void {
-    if (this.#spans.has(span.key)) this.#repeated++;
-    else checkCount(this.#spans.set(span.key, span).size, importLimits.events, 'spans');
+    const identity = [span.key, processOf(span), span.kind, span.startNs].join('\n');
+    if (this.#spans.has(identity)) this.#repeated++;
+    else checkCount(this.#spans.set(identity, span).size, importLimits.events, 'spans');
   }
 
   /** `notes`: those of the reader. @throws ImportError */
   convert(runId: string, notes: readonly string[]): Imported {
     const imported = convertSpans(this.#spans, runId);
-    return { ...imported, notes: [...notes, ...imported.notes, ...leftOut(this.#repeated, 'span', 'with a repeated id')] };
+    return { ...imported, notes: [...notes, ...imported.notes, ...leftOut(this.#repeated, 'span', 'that the file repeats')] };
   }
+}
+
+function processOf({ service, instance }: OtlpSpan): string {
+  return `${service}\n${instance}`;
+}
+
+/** `sorted`: by their starts. The function returns the parent of a span, and the spans that it links to; undefined for a missing parent. */
+function createCauseFinder(sorted: readonly OtlpSpan[]): (span: OtlpSpan) => readonly [parent: OtlpSpan | undefined, ...OtlpSpan[]] {
+  const isSending = ({ kind }: OtlpSpan): boolean => kind === otlpSpanKinds.client || kind === otlpSpanKinds.producer;
+  const isReceiving = ({ kind }: OtlpSpan): boolean => kind === otlpSpanKinds.server || kind === otlpSpanKinds.consumer;
+  const byId = Map.groupBy(sorted, ({ key }) => key);
+  const sharing = sorted.filter(({ key }) => byId.get(key)!.length > 1);
+  const sendersById = Map.groupBy(sharing.filter(isSending), ({ key }) => key);
+  const byProcess = Map.groupBy(sharing, (span) => `${span.key}\n${processOf(span)}`);
+  const lastStarted = (spans: readonly OtlpSpan[] | undefined, { startNs }: OtlpSpan): OtlpSpan | undefined =>
+    spans?.[Math.max(0, countBefore(spans.length, (at) => spans[at].startNs <= startNs) - 1)];
+  const find = (key: string | null, child: OtlpSpan): OtlpSpan | undefined =>
+    lastStarted(byProcess.get(`${key}\n${processOf(child)}`), child) ?? byId.get(key ?? '')?.[0];
+
+  return (span) => {
+    const sender = isReceiving(span) ? lastStarted(sendersById.get(span.key), span) : undefined;
+    // Only the links of a consumer are known to stand for messages.
+    const links = span.kind === otlpSpanKinds.consumer ? span.links.flatMap((key) => find(key, span) ?? []) : [];
+    return [sender ?? find(span.parent, span), ...links];
+  };
 }
 
 function convertSpans(spans: ReadonlyMap<string, OtlpSpan>, runId: string): Imported {
@@ -35,10 +62,11 @@ function convertSpans(spans: ReadonlyMap<string, OtlpSpan>, runId: string): Impo
   const draft = new TimedDraft();
   const instances = new Map<string, OtlpSpan>();
   const at = (span: OtlpSpan, timeNs: bigint): Moment => {
-    const process = `${span.service}\n${span.instance}`;
+    const process = processOf(span);
     instances.set(process, span);
     return { thread: draft.threadOf(process, ''), timeNs: Number(timeNs - originNs) };
   };
+  const causesOf = createCauseFinder(sorted);
   let orphans = 0;
   const replies: (() => void)[] = [];
   for (const span of sorted) {
@@ -46,10 +74,9 @@ function convertSpans(spans: ReadonlyMap<string, OtlpSpan>, runId: string): Impo
     const outcome = span.status === otlpStatuses.error ? 'failed' : span.status === otlpStatuses.ok ? 'succeeded' : 'unknown';
     draft.span(start, end.timeNs, span.name, { outcome: activityCode[outcome], detail: span.statusText, traceId: span.traceId });
     for (const { timeNs, name } of span.events) draft.mark(at(span, timeNs), name);
-    if (span.parent !== null && !spans.has(span.parent)) orphans++;
-    // Only the links of a consumer are known to stand for messages.
-    for (const key of new Set([span.parent, ...(span.kind === otlpSpanKinds.consumer ? span.links : [])])) {
-      const cause = spans.get(key ?? '');
+    const causes = causesOf(span);
+    if (span.parent !== null && causes[0] === undefined) orphans++;
+    for (const cause of new Set(causes)) {
       if (cause === undefined || (cause.kind !== otlpSpanKinds.producer && at(cause, 0n).thread === start.thread)) continue;
       draft.message(at(cause, cause.startNs), start, span.name);
       // A call that has failed, as by a timeout, may not have received the response.

@@ -16,8 +16,6 @@ export interface Imported {
   readonly notes: readonly string[];
   /** Wall-clock time of time 0; undefined if the file has none. */
   readonly startedMs?: number;
-  readonly events: number;
-  readonly messages: number;
 }
 
 export interface SpanEnd {

@@ -80,6 +80,6 @@ export class TimedDraft {
       }),
     );
     const notes = leftOut(this.#backwards, 'message', 'that would arrive before the send, as happens if clocks differ');
-    return { threads, notes, events: this.#events, messages: this.#messages };
+    return { threads, notes };
   }
 }

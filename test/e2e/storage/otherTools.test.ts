@@ -26,7 +26,9 @@ it('keeps the messages of a run through OTLP and Chrome JSON, and does not call 
   await cli('run', '--quiet', '--otlp', url, '--out', 'run.ctrace', 'app.mjs').finally(() => receiver.close());
   expect(arrowsOf(imported(readFileSync(join(cwd, 'sent.gz')))).join()).toMatch(/: ping.*: pong|: pong.*: ping/);
   await cli('export', 'run.ctrace', '--format', 'chrome', '-o', 'run.json');
-  expect((await cli('import', 'run.json', '-o', 'again.ctrace')).stderr).toMatch(/^Imported .* and 2 messages of 2 nodes \(Chrome JSON\)/);
+  const [title, counts] = (await cli('import', 'run.json', '-o', 'again.ctrace')).stderr.split('\n');
+  expect([title, counts]).toEqual(['Imported run.json (Chrome JSON) into again.ctrace', expect.stringMatching(/ events · 2 messages$/)]);
+  expect((await cli('info', 'again.ctrace')).stdout.split('\n')).toContain(counts);
   expect(exportLinesOf(join(cwd, 'again.ctrace'), 'message')).toMatchObject([{ name: 'ping', basis: 'imported' }, { name: 'pong' }]);
   expect((await cli('check', 'again.ctrace')).stdout).toContain('Not checked for problems');
 });

@@ -260,7 +260,10 @@ it('a remote call has the attributes of RPC in OTLP', () => {
   const ofRpc = spansOf(trace).map(({ attributes }) =>
     attributes.filter(({ key }) => key.startsWith('rpc.')).map(({ value }) => value.stringValue),
   );
-  expect(ofRpc.filter((values) => values.length > 0)).toEqual(Array(2).fill(['grpc', 'pay', 'charge']));
+  expect(ofRpc.filter((values) => values.length > 0)).toEqual([
+    ['grpc', 'pay/charge'],
+    ['grpc', 'pay/charge', 'OK'],
+  ]);
 });
 
 describe('a batch', () => {

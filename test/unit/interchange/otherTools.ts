@@ -13,7 +13,7 @@ import { replay } from '../../../src/replay/replay.ts';
 export const everything: TimeRange = { fromNs: 0, toNs: Infinity };
 
 export function imported(content: string | Uint8Array, options: Partial<ImportOptions> = {}, timeoutMs?: number): Trace {
-  const { run } = importBytes(Buffer.from(content), { runId: 'test', file: 'file', modifiedMs: 1000, ...options }, timeoutMs);
+  const run = importBytes(Buffer.from(content), { runId: 'test', file: 'file', modifiedMs: 1000, ...options }, timeoutMs);
   const { manifest, threads } = readRun(Buffer.concat([...packRun(run)]));
   return replay(manifest, threads);
 }

@@ -64,6 +64,20 @@ describe('the import of Chrome JSON', () => {
   });
 });
 
+it('the import of Chrome JSON keeps an event whose other end is missing, and does not count it as left out', () => {
+  const events = [
+    { ph: 'E', name: 'earlier' },
+    { ph: 'B', name: 'open' },
+    { ph: 'X', name: 'bound', dur: 1, bind_id: 1, flow_out: true },
+    { ph: 's', name: 'sent', id: 2 },
+    { ph: 'f', name: 'received', id: 3 },
+  ];
+  const trace = imported(JSON.stringify(events.map((event, ts) => ({ ...event, pid: 1, tid: 1, ts }))));
+  expect(marksOf(trace)).toEqual(['process 1: end of earlier', 'process 1: received', 'process 1: sent']);
+  expect(spansOf(trace).map((span) => span.split(' ')[0])).toEqual(['bound', 'open']);
+  expect(trace.header.gaps.slice(1)).toEqual(['The import added a mark for each event whose other end is not in the file (3).']);
+});
+
 describe('the import of OTLP', () => {
   it.each([
     ['JSON', JSON.stringify(request, null, 2)],

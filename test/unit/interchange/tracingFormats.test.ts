@@ -75,6 +75,18 @@ describe('the import of Jaeger and Zipkin', () => {
     ]);
     expect(trace.header.startedAt).toBe('2025-06-15T15:06:40.000Z');
     expect(trace.header.imported).toEqual({ format: 'otlp', file: 'file', notes: [`The spans were converted to OTLP from ${tool} JSON.`] });
+    expect(trace.header.gaps).toEqual([expect.stringContaining(`Imported from file (${tool} JSON).`)]);
+  });
+
+  it('keeps each receive of a message although they share an id, and drops only a copy', () => {
+    const producer = zipkinSpan('a', 'web', 0, 1, { kind: 'PRODUCER' });
+    const receive = (service: string, at: number) => zipkinSpan('b', service, at, 3, { kind: 'CONSUMER', parentId: 'a'.repeat(16) });
+    const child = zipkinSpan('c', 'post', 21, 1, { parentId: 'b'.repeat(16) });
+    const trace = imported(
+      JSON.stringify([producer, receive('bank', 5), receive('bank', 10), receive('post', 20), receive('post', 20), child]),
+    );
+    expect(arrowsOf(trace)).toEqual(['web → bank: pay', 'web → bank: pay', 'web → post: pay']);
+    expect([spansOf(trace).length, trace.header.gaps.at(-1)]).toEqual([5, 'The import left out 1 span that the file repeats.']);
   });
 
   it('gives the children of a shared span to its server, also if only some have an address', () => {
