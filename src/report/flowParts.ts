@@ -10,12 +10,13 @@ import { tasksOfActivity } from '../analysis/attribution/owners.ts';
 import { errorBehind } from '../analysis/errors/errorBehind.ts';
 import { errorText } from '../analysis/errors/recordedErrors.ts';
 import { extentOfFlow } from '../analysis/flows/flows.ts';
+import { takerOf } from '../analysis/flows/flowTree.ts';
 import { timeSince, uncaughtErrorOf, whyNoHandler } from '../analysis/flows/openParts.ts';
 import type { QueueWait } from '../analysis/flows/queueWaits.ts';
 import { queueWaitOf, workDuring } from '../analysis/flows/queueWaits.ts';
 import { isQueuedInMulti, isScriptMiss } from '../analysis/services/routineAnswers.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { activityCode, coroutineCodes, functionCodes, ownerCodes, spanCode } from '../model/codes.ts';
+import { activityCode, functionCodes, ownerCodes, spanCode } from '../model/codes.ts';
 import type { Send } from '../model/trace/handoffs.ts';
 import { isFailure } from '../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
@@ -47,8 +48,8 @@ export function functionOfHandler(trace: Trace, span: SpanIndex): string {
   const { tasks, strings } = trace;
   const received = causesOfActivity(trace, span)[0]?.received;
   if (received?.handler) return received.handler;
-  const isTaker = received !== undefined && coroutineCodes.has(tasks.kind[received.task]) && isUserCall(trace, received.task);
-  if (isTaker) return strings[tasks.name[received.task]];
+  const taker = takerOf(trace, span);
+  if (taker >= 0) return strings[tasks.name[taker]];
   const call = tasksOfActivity(trace, span).find((task) => functionCodes.has(tasks.kind[task]) && isUserCall(trace, task));
   return call === undefined ? '' : strings[tasks.name[call]];
 }

@@ -10,7 +10,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from './freePort.ts';
-import { findProgram, host, type ServiceServer } from './serviceServers.ts';
+import { findProgram, host, type ServiceServer, startPostgres, startRedis } from './serviceServers.ts';
 
 type Broker = Omit<ServiceServer, 'folder'>;
 
@@ -45,7 +45,7 @@ function removing(folder: string, ...stops: readonly (() => Promise<void>)[]): (
   };
 }
 
-export async function startNats(): Promise<Broker> {
+async function startNats(): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'nats-'));
   const command = [findProgram('nats-server')!, '-a', host, '-p', '-1', '-js', '-sd', folder];
   const { match, stop } = await startGroup(command, /client connections on [\d.]+:(\d+)\n.*Server is ready/s);
@@ -53,14 +53,14 @@ export async function startNats(): Promise<Broker> {
 }
 
 /** It is no real broker. `kcat` runs it for as long as its input is open, and connects to nothing else. */
-export async function startKafkaMock(): Promise<Broker> {
+async function startKafkaMock(): Promise<Broker> {
   const command = [findProgram('kcat')!, '-P', '-b', `${host}:1`, '-t', 'unused', '-X', 'test.mock.num.brokers=1'];
   const { match, stop } = await startGroup(command, /replaced with [\d.]+:(\d+)\s/);
   return { port: Number(match[1]), stop };
 }
 
 /** Erlang would leave its port mapper running, so this starts one first. */
-export async function startRabbitMq(): Promise<Broker> {
+async function startRabbitMq(): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'rabbit-'));
   const program = findProgram('rabbitmq-server')!;
   const port = await freePort();
@@ -84,12 +84,14 @@ export async function startRabbitMq(): Promise<Broker> {
   return { port, stop: removing(folder, server.stop, mapper.stop) };
 }
 
-/** It delivers each message once, in the reverse order of the sends that are waiting. */
-export async function startSqsMock(): Promise<Broker> {
+/** It delivers the waiting messages in the reverse order of their sends, and again only after a change of their visibility. */
+async function startSqsMock(): Promise<Broker> {
   const queues = new Map<string, object[]>();
+  const stored = new Map<string, object>();
   const store = (url: string, Body: string) => {
     const message = { MessageId: randomUUID(), ReceiptHandle: randomUUID(), Body, MD5OfBody: hash('md5', Body) };
     queues.set(url, [message, ...(queues.get(url) ?? [])]);
+    stored.set(message.ReceiptHandle, message);
     return { MessageId: message.MessageId, MD5OfMessageBody: message.MD5OfBody };
   };
   const operations = {
@@ -97,6 +99,8 @@ export async function startSqsMock(): Promise<Broker> {
     SendMessageBatch: ({ QueueUrl, Entries }) => ({
       Successful: Entries.map(({ Id, MessageBody }) => ({ Id, ...store(QueueUrl, MessageBody) })),
     }),
+    ChangeMessageVisibility: ({ QueueUrl, ReceiptHandle }) => void queues.get(QueueUrl)!.push(stored.get(ReceiptHandle)!),
+    DeleteMessageBatch: ({ Entries }) => ({ Successful: Entries.map(({ Id }) => ({ Id })) }),
     async ReceiveMessage({ QueueUrl, MaxNumberOfMessages = 1 }) {
       if (!queues.get(QueueUrl)?.length) await sleep(100);
       return { Messages: queues.get(QueueUrl)?.splice(0, MaxNumberOfMessages) ?? [] };
@@ -110,4 +114,34 @@ export async function startSqsMock(): Promise<Broker> {
   await once(server.listen(0, host), 'listening');
   const stop = async (): Promise<void> => void server.close().closeAllConnections();
   return { port: (server.address() as { readonly port: number }).port, stop };
+}
+
+const starters = {
+  redis: startRedis,
+  postgres: startPostgres,
+  nats: startNats,
+  rabbitMq: startRabbitMq,
+  kafka: startKafkaMock,
+  sqs: startSqsMock,
+};
+export type BrokerName = keyof typeof starters;
+
+export function hasBrokers(): boolean {
+  return ['redis-server', 'postgres', 'nats-server', 'rabbitmq-server', 'kcat'].every(findProgram);
+}
+
+/** The servers of one test file. Each starts at its first use. */
+export class Brokers {
+  readonly #started = new Map<BrokerName, Promise<Broker>>();
+
+  /** For a program that needs this server, or none. */
+  async environmentWith(name: BrokerName | undefined): Promise<NodeJS.ProcessEnv> {
+    if (name !== undefined && !this.#started.has(name)) this.#started.set(name, starters[name]());
+    const ports = name === undefined ? {} : { [name]: (await this.#started.get(name)!).port };
+    return { ...process.env, PORTS: JSON.stringify(ports) };
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([...this.#started.values()].map(async (server) => (await server).stop()));
+  }
 }

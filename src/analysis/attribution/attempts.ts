@@ -36,8 +36,9 @@ function outcomeOfItem(trace: Trace, span: SpanIndex, cause: Cause, item: number
   const { received, send } = cause;
   const recorded = itemOutcomesOf(trace).get(`${span} ${item}`) ?? activityOutcomes[trace.spans.outcome[span]];
   if (recorded === 'succeeded') return received.handoff === 'poolTask' && send?.settled?.failure ? 'failed' : recorded;
-  if (recorded !== 'failed' && recorded !== 'retried') return recorded;
+  if (recorded === 'unfinished' || recorded === 'skipped') return recorded;
   if (isDeliveredAgain(trace, cause)) return 'retried';
+  if (recorded !== 'retried') return recorded;
   const maxAttempts = send?.fact.maxAttempts ?? 0;
   return maxAttempts > 0 && received.attempt >= maxAttempts ? 'failed' : recorded;
 }

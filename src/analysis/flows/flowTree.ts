@@ -1,8 +1,8 @@
 // Reduces the waterfall of an activity to its flow: the activities, commands and sends, without the calls between them.
 
-import { spanCode } from '../../model/codes.ts';
+import { coroutineCodes, spanCode } from '../../model/codes.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -63,13 +63,20 @@ const outputByOwner = oncePerTrace((trace) =>
   Map.groupBy(printedOutputOf(trace), ({ task, atNs }) => remoteOwnerAt(trace, task, atNs)?.span ?? -1),
 );
 
+/** The user's function that has taken an item with `await` or `for await`, if the library calls no handler; otherwise −1. */
+export function takerOf(trace: Trace, span: SpanIndex): TaskIndex {
+  const received = causesOfActivity(trace, span)[0]?.received;
+  if (received === undefined || received.handler !== '') return -1;
+  return coroutineCodes.has(trace.tasks.kind[received.task]) && isUserCall(trace, received.task) ? received.task : -1;
+}
+
 /** The line that has sent a command or an outgoing call. For other activities: their first function, or else the source of their span. */
 export function placeOfActivity(trace: Trace, span: SpanIndex): SourceLocation | null {
   const { spans, tasks } = trace;
   if (spans.kind[span] === spanCode.outgoing) return callerOf(trace, span).location;
   const command = commandOfSpan(trace).get(span);
   if (command !== undefined) return sourceLocation(trace, sourceOfCommand(trace, command));
-  const handler = causesOfActivity(trace, span)[0]?.received.source ?? 0;
+  const handler = causesOfActivity(trace, span)[0]?.received.source || tasks.source[takerOf(trace, span)];
   const first = tasksOfActivity(trace, span).find((task) => isUserCall(trace, task));
   return sourceLocation(trace, handler || (first === undefined ? spans.source[span] : tasks.source[first]));
 }

@@ -4,11 +4,14 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { activitiesOf } from '../../../src/analysis/activities/taskActivities.ts';
+import { outcomeOfAttempt } from '../../../src/analysis/attribution/attempts.ts';
+import { causesOfActivity } from '../../../src/analysis/attribution/handoffs.ts';
 import { otelSpansOf, parentOfOtelSpan } from '../../../src/analysis/attribution/otelSpans.ts';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { activityOutcomes } from '../../../src/model/vocabulary.ts';
+import { functionOfHandler } from '../../../src/report/flowParts.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { lazily } from '../../e2e/support/inTurn.ts';
 import { record } from '../../e2e/support/record.ts';
@@ -36,6 +39,22 @@ describe.skipIf(!['redis-server', 'postgres'].every(findProgram))('with real bro
     expect(new Set(handled.map(({ activity, link }) => `${activity.split('/')[0]} ${link}`))).toEqual(
       new Set(['list presumed', 'stream recorded', 'channel presumed']),
     );
+  });
+
+  it.each(['ioredis', 'iovalkey'])('links what a function pops or claims, and names the handler after it, with %s', async (CLIENT) => {
+    const { trace } = await recordProgram('redisTakes.mjs', { CLIENT });
+    const nameOf = (span) => trace.strings[trace.spans.name[span]];
+    const handlers = activitiesOf(trace)[0].flatMap((span) =>
+      causesOfActivity(trace, span).map(
+        ({ owner }) => `${nameOf(owner?.span)} ${functionOfHandler(trace, span)} ${outcomeOfAttempt(trace, span)}`,
+      ),
+    );
+    expect(handlers).toEqual([
+      'GET /parcel pop succeeded',
+      'GET /letter read retried',
+      'GET /letter claim retried',
+      'GET /letter claimIdle succeeded',
+    ]);
   });
 
   it('a request that takes an item from a list starts no handler', async () => {

@@ -11,12 +11,11 @@ import { transportCode } from '../../../src/model/codes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { record } from '../../e2e/support/record.ts';
 import { root } from '../../e2e/support/runs.ts';
-import { startKafkaMock, startNats, startRabbitMq, startSqsMock } from '../../support/brokerServers.ts';
+import { type BrokerName, Brokers, hasBrokers } from '../../support/brokerServers.ts';
 import { type Handled, lineOfSend, printed, scoreFlows } from '../../support/scoreFlows.ts';
-import { findProgram, startPostgres, startRedis } from '../../support/serviceServers.ts';
 
 interface Case {
-  readonly server?: keyof typeof starters;
+  readonly server?: BrokerName;
   readonly activity: string;
   /** How many lines `got` it prints. */
   readonly count: number;
@@ -29,15 +28,7 @@ interface Case {
   check?(trace: Trace, handled: readonly Handled[]): void;
 }
 
-const starters = {
-  redis: startRedis,
-  postgres: startPostgres,
-  nats: startNats,
-  rabbitMq: startRabbitMq,
-  kafka: startKafkaMock,
-  sqs: startSqsMock,
-};
-const servers = new Map<string, Promise<{ readonly port: number; stop(): Promise<void> }>>();
+const brokers = new Brokers();
 const folder = join(root, 'test/packages/brokers/programs');
 
 const cases: Record<string, Case> = {
@@ -108,19 +99,14 @@ function ownersOfWrites(trace: Trace, transport: number): readonly number[] {
 }
 
 async function recordCase(name: string, options: readonly string[]): Promise<Trace> {
-  const { server } = cases[name];
-  if (server !== undefined && !servers.has(server)) servers.set(server, starters[server]());
-  const ports = server === undefined ? {} : { [server]: (await servers.get(server)!).port };
-  const env = { ...process.env, PORTS: JSON.stringify(ports) };
+  const env = await brokers.environmentWith(cases[name].server);
   const { code, stderr, trace } = await record([...options, `${name}.mjs`], { node: process.execPath, cwd: folder, env });
   expect(code, stderr).toBe(0);
   return loadTrace(trace).trace;
 }
 
-const programs = ['redis-server', 'postgres', 'nats-server', 'rabbitmq-server', 'kcat'];
-
-describe.skipIf(!programs.every(findProgram))('with real brokers', { timeout: 240_000 }, () => {
-  afterAll(() => Promise.all([...servers.values()].map(async (server) => (await server).stop())));
+describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => {
+  afterAll(() => brokers.stop());
 
   it.each(Object.keys(cases))('links each handler to its send, and none wrongly, with %s', async (name) => {
     const { activity, count, hasId = () => true, outcomes, errors = 0, expiries = 0, check } = cases[name];

@@ -29,4 +29,6 @@ queue.process('mail', async function mail() {
 });
 await queue.add('mail', {}, { timeout: 50 });
 await written.promise;
-await Promise.all([queue.close(), pool.end()]);
+await pool.end();
+// Closing the queue right after a job can throw within Bull.
+process.exit();

@@ -8,6 +8,8 @@ import type { Handling } from '../handling.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Id, Item } from '../items.ts';
 import type { Library } from '../library.ts';
+import { bytesOf, traceparentOf } from '../payloads.ts';
+import { type Sent, settleWith } from '../sent.ts';
 import {
   dataOf,
   firstHeader,
@@ -19,9 +21,7 @@ import {
   parentOf,
   serverOf,
   textOf,
-} from '../natsMessages.ts';
-import { bytesOf, traceparentOf } from '../payloads.ts';
-import { type Sent, settleWith } from '../sent.ts';
+} from './natsMessages.ts';
 
 interface Subscription {
   readonly protocol?: Protocol;
@@ -122,7 +122,7 @@ export const nats: Library = {
     },
     {
       file: consumers,
-      call: /\(0,\w+\.toJsMsg\)/,
+      call: /toJsMsg|\(0,\w+\.toJsMsg\)/,
       isOptional: true,
       values: 'this.consumer?._info?.config',
       start: (_, [config]: [ConsumerConfig | undefined]) => ({ fulfilled: (message: object) => configs.set(message, config) }),

@@ -7,6 +7,7 @@ import type { Handoffs } from '../handoffs.ts';
 import type { Id, Outgoing } from '../items.ts';
 import type { Library } from '../library.ts';
 import { jsonPayloadOf } from '../payloads.ts';
+import { type Sent, settleWith } from '../sent.ts';
 import {
   commitAttempts,
   expireAttempts,
@@ -15,8 +16,7 @@ import {
   type Manager,
   observeCompletion,
   startAttempts,
-} from '../pgBossAttempts.ts';
-import { type Sent, settleWith } from '../sent.ts';
+} from './pgBossAttempts.ts';
 
 interface Request {
   readonly name: string;

@@ -1,7 +1,7 @@
 // Reads the messages and the connections of NATS' client.
 
-import { dataProperty } from '../../base/properties.ts';
-import { bytesOf, traceparentOf } from './payloads.ts';
+import { dataProperty } from '../../../base/properties.ts';
+import { bytesOf, traceparentOf } from '../payloads.ts';
 
 export interface Protocol {
   readonly info?: { readonly cluster?: string; readonly server_id?: string };

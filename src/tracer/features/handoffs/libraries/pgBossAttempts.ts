@@ -1,13 +1,13 @@
 // The attempts of pg-boss's jobs. The library settles each job of a batch by its id, and so can the handler.
 
-import type { ActivityOutcome } from '../../../model/vocabulary.ts';
-import { SafeWeakMap } from '../../base/intrinsics.ts';
-import { dataProperty } from '../../base/properties.ts';
-import { makeRoom } from '../../base/refusals.ts';
-import type { Handling } from './handling.ts';
-import type { Handoffs } from './handoffs.ts';
-import type { CallObserver } from './items.ts';
-import { jsonPayloadOf } from './payloads.ts';
+import type { ActivityOutcome } from '../../../../model/vocabulary.ts';
+import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import { dataProperty } from '../../../base/properties.ts';
+import { makeRoom } from '../../../base/refusals.ts';
+import type { Handling } from '../handling.ts';
+import type { Handoffs } from '../handoffs.ts';
+import type { CallObserver } from '../items.ts';
+import { jsonPayloadOf } from '../payloads.ts';
 
 export interface Manager {
   readonly queues?: Readonly<Record<string, { readonly retryLimit?: number } | undefined>> | null;
