@@ -632,9 +632,9 @@ const rows = {
   /**
    * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or
    * class of its error. `queueLength`: how many items its channel had with this one, if the broker says so. `isPending`: the row only
-   * gives it a further id, as each stream of a remote call does.
+   * gives it a further id, as each stream of a remote call does. `isDuplicate`: the queue has presumably kept an earlier job instead.
    */
-  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number', isPending: 'flag' },
+  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number', isPending: 'flag', isDuplicate: 'flag' },
   /**
    * The activity that has just started handles a handoff, which the first fields describe as in `handoffSent`. A batch has one row for each
    * item. `attempt`: from 1; 0 if unknown. `subscriber`: equal for consumers that compete, and different for those that each get a copy.
