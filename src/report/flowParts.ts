@@ -130,6 +130,7 @@ export function describeSend(trace: Trace, send: Send): string {
 function describeNoHandler(trace: Trace, send: Send): string {
   const reason = whyNoHandler(trace, send);
   if (reason === 'omitted') return t('its handler may be among those that were not recorded');
+  if (reason === 'dropped') return t('presumably dropped as a duplicate');
   if (reason === 'replaced') return t('presumably replaced by a later job with the same key');
   const { timeNs, delayNs } = send.fact;
   const waited = formatDuration(timeSince(trace, timeNs));

@@ -19,11 +19,12 @@ import { reachesEnd, seenUntil } from '../traceEnd.ts';
 /**
  * Why a send has no handler.
  *
+ * - `dropped`: the queue has presumably kept an earlier job instead.
  * - `omitted`: handlers of its kind were only counted afterwards, or the recording has a gap there.
  * - `replaced`: a later send has asked the queue to replace it.
  * - `queued`: it is a job, and its queue has traced consumers or its delay is not over. An untraced consumer may still have taken it.
  */
-export type NoHandler = 'failed' | 'omitted' | 'replaced' | 'queued' | 'unknown';
+export type NoHandler = 'failed' | 'dropped' | 'omitted' | 'replaced' | 'queued' | 'unknown';
 
 /** Null if it has a known handler. */
 export function whyNoHandler(trace: Trace, send: Send): NoHandler | null {
@@ -33,6 +34,7 @@ export function whyNoHandler(trace: Trace, send: Send): NoHandler | null {
   const isDelayed = delayNs > timeSince(trace, timeNs);
   if (!isDelayed && mayBeOmitted(trace, handoff, timeNs)) return 'omitted';
   if ((lastReplacingByKey(trace).get(send.fact.replaceKey) ?? send) !== send) return 'replaced';
+  if (send.settled?.isDuplicate) return 'dropped';
   if (isDelayed) return 'queued';
   const hasQueue = handoff === 'job' || handoff === 'poolTask';
   const unlinkedNs = lastUnlinkedByChannel(trace).get(channelKey);

@@ -40,8 +40,12 @@ const libraries: Record<string, Library> = {
       parent: failure,
       replaced: [],
       replacing: success,
+      twice: success,
     },
-    check: expectReplaced,
+    check(trace, sendsOf) {
+      expectReplaced(trace, sendsOf);
+      expectDropped(trace, sendsOf);
+    },
   },
   bull: { server: 'redis', cases: { ...common, unstorable: exhaustion, expiry: failure, unhandled: exhaustion }, expiries: 1 },
   pgBoss: {
@@ -49,10 +53,11 @@ const libraries: Record<string, Library> = {
     cases: {
       ...common,
       ...{ expiry: failure, manual: failure, committed: success, aborted: failure },
-      ...{ kept: success, dropped: failure, repeated: recovery, flow: success, upsert: success },
+      ...{ kept: success, dropped: failure, repeated: recovery, flow: success, upsert: success, twice: success },
     },
     expiries: 1,
-    check(_, sendsOf) {
+    check(trace, sendsOf) {
+      expectDropped(trace, sendsOf);
       expect(sendsOf('success')[0].fact.delayNs).toBe(1e9);
       expect(sendsOf('flow').map(({ fact }) => fact.waitsForOthers)).toEqual([false, true]);
     },
@@ -81,6 +86,10 @@ const libraries: Record<string, Library> = {
     },
   },
 };
+
+function expectDropped(trace: Trace, sendsOf: (name: string) => readonly Send[]): void {
+  expect(sendsOf('twice').map((send) => whyNoHandler(trace, send))).toEqual([null, 'dropped']);
+}
 
 function expectReplaced(trace: Trace, sendsOf: (name: string) => readonly Send[]): void {
   expect(whyNoHandler(trace, sendsOf('replaced')[0])).toBe('replaced');

@@ -12,6 +12,7 @@ export class Sent {
   readonly #channel: Item;
   readonly #send: number;
   #isSettled = false;
+  #isDuplicate = false;
 
   constructor(recorder: Recorder, keys: Keys, { channel, scope }: Item, send: number) {
     this.#recorder = recorder;
@@ -31,6 +32,11 @@ export class Sent {
     this.#isSettled = true;
   }
 
+  /** Before {@link settle}: the queue has presumably kept an earlier job instead. */
+  markDuplicate(): void {
+    this.#isDuplicate = true;
+  }
+
   /** Its queue had this many items with it. */
   settleAt(queueLength: number): void {
     this.#record(undefined, '', false, queueLength);
@@ -48,7 +54,14 @@ export class Sent {
 
   #record(id: Id | undefined, failure: string, isPending: boolean, queueLength = 0): void {
     const idKey = this.#keys.of(this.#channel, id);
-    this.#recorder.observe('handoffSettled', 0, { send: this.#send, idKey, failure, queueLength, isPending });
+    this.#recorder.observe('handoffSettled', 0, {
+      send: this.#send,
+      idKey,
+      failure,
+      queueLength,
+      isPending,
+      isDuplicate: this.#isDuplicate,
+    });
   }
 }
 

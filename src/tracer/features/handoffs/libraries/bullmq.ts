@@ -1,6 +1,7 @@
 // BullMQ. The time at which a job was created is a part of its id, so an add that the queue drops as a duplicate links nothing.
 
 import { dataProperty } from '../../../base/properties.ts';
+import { makeRoom } from '../../../base/refusals.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Delivery, Id } from '../items.ts';
@@ -30,11 +31,15 @@ interface Job {
   readonly attemptsStarted?: number;
   /** Set once it has completed, or has failed for good. */
   readonly finishedOn?: number;
+  readonly opts: { readonly jobId?: unknown; readonly deduplication?: unknown; readonly debounce?: unknown };
 }
 
 const workerFile = /\/classes\/worker\.js$/;
 /** The jobs whose result or error the worker has started to store. */
 const moved = new WeakSet<Job>();
+/** The queues and ids of the jobs that this thread has added, and that can have duplicates. */
+const addedIds = new Map<string, true>();
+const maxAddedIds = 1000;
 
 export const bullmq: Library = {
   name: 'BullMQ',
@@ -46,17 +51,18 @@ export const bullmq: Library = {
       inside: /add/,
       call: /this\.addJob|this\.Job\.create/,
       values: 'this, name, opts',
-      start: (handoffs, [queue, name, options]: [Queue, unknown, unknown]) =>
-        settleWith([send(handoffs, queue, name, options)], (job?: Job) => job && idOf(job)),
+      start(handoffs, [queue, name, options]: [Queue, unknown, unknown]) {
+        const sent = send(handoffs, queue, name, options);
+        return settleWith([sent], (job?: Job) => job && noteAdded(job, sent));
+      },
     },
     {
       file: /\/classes\/queue\.js$/,
       call: /this\.Job\.createBulk/,
-      start: (handoffs, _, [queue, jobs]: [Queue, { name: unknown; opts: unknown }[]]) =>
-        settleWith(
-          jobs.map(({ name, opts }) => send(handoffs, queue, name, opts)),
-          (added: readonly Job[], at) => idOf(added[at]!),
-        ),
+      start(handoffs, _, [queue, jobs]: [Queue, { name: unknown; opts: unknown }[]]) {
+        const sends = jobs.map(({ name, opts }) => send(handoffs, queue, name, opts));
+        return settleWith(sends, (added: readonly Job[], at) => noteAdded(added[at]!, sends[at]));
+      },
     },
     {
       file: /\/classes\/flow-producer\.js$/,
@@ -144,6 +150,17 @@ function send(handoffs: Handoffs, queue: Queue, name: unknown, options: unknown)
     awaitsId: true,
     isUnique,
   });
+}
+
+/** For a duplicate, the queue responds with the id of the earlier job. */
+function noteAdded(job: Job, sent: Sent | undefined): Id {
+  const { jobId, deduplication, debounce } = job.opts;
+  if ((jobId ?? deduplication ?? debounce) === undefined) return idOf(job);
+  const key = `${job.queueQualifiedName} ${job.id}`;
+  if (addedIds.has(key)) sent?.markDuplicate();
+  makeRoom(addedIds, maxAddedIds, null);
+  addedIds.set(key, true);
+  return idOf(job);
 }
 
 function deliveryOf(worker: Queue, job: Job): Delivery {

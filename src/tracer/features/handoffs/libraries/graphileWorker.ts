@@ -36,7 +36,8 @@ export const graphileWorker: Library = {
       values: 'identifier, spec',
       start(handoffs, [task, spec]: [unknown, unknown]) {
         const keepsOlderJob = dataProperty(spec, 'jobKeyMode') === 'unsafe_dedupe';
-        return settleWith([send(handoffs, task, spec)], (job: Job) => (keepsOlderJob && job.revision > 0 ? undefined : idOf(job)));
+        const sent = send(handoffs, task, spec);
+        return settleWith([sent], (job: Job) => (keepsOlderJob && job.revision > 0 ? void sent?.markDuplicate() : idOf(job)));
       },
     },
     {

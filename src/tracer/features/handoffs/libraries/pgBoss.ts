@@ -57,7 +57,11 @@ export const pgBoss: Library = {
         const sent = typeof request === 'string' ? send(handoffs, request, options) : sends.get(request)?.[0];
         const hasSecondTry = typeof request === 'object' && request.options?.singletonNextSlot;
         return {
-          fulfilled: ({ rows }: Inserted) => (rows[0] || !hasSecondTry) && sent?.settle(idOf(rows[0])),
+          fulfilled({ rows: [row] }: Inserted) {
+            if (row === undefined && hasSecondTry) return;
+            if (row === undefined) sent?.markDuplicate();
+            sent?.settle(idOf(row));
+          },
           rejected: (error) => sent?.fail(error),
         };
       },

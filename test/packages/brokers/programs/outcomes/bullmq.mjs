@@ -1,5 +1,6 @@
 // The verdicts are from the stream of events that the scripts of BullMQ write.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { DelayedError, FlowProducer, Queue, UnrecoverableError, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { each, host, ports, report, sendCases, until } from './cases.mjs';
@@ -29,10 +30,16 @@ async function handle(job, token) {
 
 const deduplication = { id: 'one', replace: true };
 const children = [{ name: 'child', queueName: 'parts', opts: { failParentOnFailure: true } }];
+const addOnce = (name) => queue.add(name, {}, { deduplication: { id: name } });
 const replaced = Promise.withResolvers();
 const jobs = await sendCases({
   ...each(['success', 'error', 'final', 'unstorable', 'expiry', 'postponed'], (name) => queue.add(name, {}, { attempts: 2 })),
   parent: async (name) => (await new FlowProducer({ connection }).add({ name, queueName: 'cases', children })).job,
+  // A job is told from its duplicate by the millisecond of its creation.
+  twice: (name) =>
+    addOnce(name)
+      .then(() => sleep(2))
+      .then(() => addOnce(name)),
   replaced: (name) => queue.add(name, {}, { deduplication, delay: 600_000 }).finally(replaced.resolve),
   replacing: (name) => replaced.promise.then(() => queue.add(name, {}, { deduplication, delay: 1 })),
 });

@@ -25,6 +25,8 @@ for (const [name, [retryLimit]] of Object.entries(queues)) await boss.createQueu
 
 const inBatch = ['kept', 'dropped', 'repeated'];
 const options = { error: { retryLimit: 1 }, final: { retryLimit: 0 }, expiry: { expireInSeconds: 1 }, success: { startAfter: 1 } };
+const id = crypto.randomUUID();
+const sendOnce = () => boss.send('success', {}, { id });
 const sent = await sendCases({
   ...each(
     Object.keys(queues).filter((name) => name !== 'batch'),
@@ -40,14 +42,15 @@ const sent = await sendCases({
       ])
     ).a,
   ],
+  twice: async () => ['success', await sendOnce().finally(sendOnce)],
   upsert: async () => ['success', (await boss.upsert('success', {}, { singletonKey: 'one' })).jobs[0]],
 });
 for (const [name, [, own, handler]] of Object.entries(queues)) await boss.work(name, { pollingIntervalSeconds: 0.5, ...own }, handler);
 
 const verdicts = {};
-for (const [name, [queue, id]] of Object.entries(sent))
+for (const [name, [queue, jobId]] of Object.entries(sent))
   await until(async () => {
-    const { state, retryCount } = await boss.getJobById(queue, id);
+    const { state, retryCount } = await boss.getJobById(queue, jobId);
     verdicts[name] = verdictsOf(retryCount + 1, state === 'completed');
     return state === 'completed' || state === 'failed';
   });
