@@ -80,7 +80,7 @@ export class ErrorRecorder {
   }
 
   /** Records the error with which a job or a handler has failed, with its message. @returns its id */
-  identify(error: unknown): number {
+  recordFailure(error: unknown): number {
     const described = this.#describeOnce(error);
     this.held.write(described);
     return described.id;

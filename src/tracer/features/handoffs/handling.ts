@@ -127,7 +127,7 @@ export class Handling implements CallObserver {
     }
     const activity = this.#activity ?? this.#record(this.#startNs);
     const hasError = hasFailed && error !== undefined;
-    if (hasError && errors.takeBudget(0)) recorder.observe('handlerFailed', 0, { activity: this.#id, error: errors.identify(error) });
+    if (hasError && errors.takeBudget(0)) recorder.observe('handlerFailed', 0, { activity: this.#id, error: errors.recordFailure(error) });
     this.#itemOutcomes?.forEach((own, item) => {
       if (own !== outcome) recorder.observe('batchItemEnded', 0, { activity: this.#id, item, outcome: own });
     });
