@@ -21,6 +21,7 @@ import { copyNames, trialSteps } from '../schedule/trials.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps, deliveryWays, spelledSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
+import { activityOutcomes } from '../vocabulary.ts';
 import { Fields, type Values } from './fields.ts';
 import { spotFields, valueShapes } from './spots.ts';
 
@@ -624,13 +625,17 @@ const rows = {
     mayBeData: 'flag',
     /** It can't start before other jobs have ended, as the parent in a flow of BullMQ. */
     waitsForOthers: 'flag',
+    /** It replaces a waiting job with the same keyed hash; 0 if it replaces none. */
+    replaceKey: 'number',
+    /** The limit of its attempts, if its consumers can't see that; otherwise 0. */
+    maxAttempts: 'number',
   },
   /**
    * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or
    * class of its error. `queueLength`: how many items its channel had with this one, if the broker says so. `isPending`: the row only
-   * gives it a further id, as each stream of a remote call does.
+   * gives it a further id, as each stream of a remote call does. `isDuplicate`: the queue has presumably kept an earlier job instead.
    */
-  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number', isPending: 'flag' },
+  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number', isPending: 'flag', isDuplicate: 'flag' },
   /**
    * The activity that has just started handles a handoff, which the first fields describe as in `handoffSent`. A batch has one row for each
    * item. `attempt`: from 1; 0 if unknown. `subscriber`: equal for consumers that compete, and different for those that each get a copy.
@@ -684,6 +689,8 @@ const rows = {
   disposalFailed: { text: 'text' },
   /** The site ends a response that has a status of 500 or above. The fields identify its request, as in `errorStep`. */
   failureSent: { requestNs: 'time', isArrivalExact: 'flag' },
+  /** An item of a batch, counted from 0, has another outcome than the activity that is about to end. */
+  batchItemEnded: { activity: 'number', item: 'number', outcome: activityOutcomes as typeof activityOutcomes },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
