@@ -24,14 +24,15 @@ export class PartSums<Part extends Timed> {
     if (part.ns > sum.longest.ns) sum.longest = part;
   }
 
-  /** In the order of the first parts. */
+  /** Returns the sums in the order of their first parts. */
   list(): Part[] {
     return Array.from(this.#sums.values(), ({ total, longest }) => ({ ...longest, ...total }));
   }
 
   /** Removes and returns the sums of at least `minNs`. */
   take(minNs: Nanoseconds): Part[] {
-    const taken = [...this.#sums].filter(([key, { total }]) => total.ns >= minNs && this.#sums.delete(key));
+    const taken = [...this.#sums].filter(([, { total }]) => total.ns >= minNs);
+    for (const [key] of taken) this.#sums.delete(key);
     return taken.map(([, { total, longest }]) => ({ ...longest, ...total }));
   }
 
@@ -44,7 +45,7 @@ export function totalTime(parts: readonly Timed[]): Nanoseconds {
   return parts.reduce((sum, { ns }) => sum + ns, 0);
 }
 
-/** As a fraction of the path. */
+/** A step is short if it takes less than this fraction of the path. */
 const minPart = 1 / 1000;
 
 /**

@@ -93,14 +93,14 @@ export class RecordWriter extends CustomRecordWriter {
     }
   }
 
-  /** A number is doubled. A 1 announces a text. `observation`: the code of its kind, unless the values are the facts of a site. */
+  /** `observation` is the code of the kind of observation. It is undefined if the values are the facts of a site. */
   #writeValues(values: readonly StoredValue[], count: number = values.length, observation?: number): void {
     const { output } = this;
     const { bytes } = output;
     let at = putUnsigned(bytes, output.length, count);
     for (let index = 0; index < count; index++) {
       const value = values[index]!;
-      at = putUnsigned(bytes, at, typeof value === 'string' ? 1 : value > 0 ? 2 * round(value) : 0);
+      at = putUnsigned(bytes, at, tagOfValue(value));
       if (typeof value !== 'string') continue;
       output.length = at;
       output.text(observation === undefined ? value : maskField(maskSecrets, observation, index, value));
@@ -108,4 +108,10 @@ export class RecordWriter extends CustomRecordWriter {
     }
     output.length = at;
   }
+}
+
+/** A number is stored doubled, so that the odd number 1 can announce a text. Negative numbers and NaN are stored as 0. */
+function tagOfValue(value: StoredValue): number {
+  if (typeof value === 'string') return 1;
+  return value > 0 ? 2 * round(value) : 0;
 }

@@ -14,7 +14,7 @@ export interface RandomRow {
   readonly start: ConsumedSpot;
   readonly frame: Frame;
   readonly value: unknown;
-  /** Of the variable that the spot reads or sets. */
+  /** The variable that the spot reads or sets. */
   readonly variable: { readonly scope: Scope; readonly key: string } | undefined;
 }
 
@@ -22,9 +22,9 @@ export class Chance {
   readonly #onDependence: () => void;
   readonly #ofMath: ReadonlySet<unknown> = new Set(Reflect.ownKeys(Math).map((key) => Reflect.get(Math, key)));
   readonly #random: unknown = Math.random;
-  /** It can read any variable. */
+  /** `eval` can read any variable. */
   readonly #eval: unknown = Reflect.get(globalThis, 'eval');
-  /** By function that starts a timer: the position of the duration among its arguments. */
+  /** Maps each function that starts a timer to the position of the duration among its arguments. */
   readonly #durations: ReadonlyMap<unknown, number>;
   /** Whether a spot has announced the next call of `Math.random`. */
   #isExpected = false;
@@ -42,7 +42,7 @@ export class Chance {
     ]);
   }
 
-  /** To be called when the callee is known. */
+  /** Call this when the callee is known. */
   noteCall({ callee, facts, caller }: Call): void {
     if (callee === this.#eval) this.noteGap();
     if (callee !== this.#random || facts.result === undefined) return;
@@ -50,14 +50,14 @@ export class Chance {
     caller.randomSpots.add(facts.result);
   }
 
-  /** To be called for each call of `Math.random`. */
+  /** Call this for each call of `Math.random`. */
   noteDraw(): void {
     if (!this.#isExpected || this.#hasGap) this.#onDependence();
     this.#isExpected = false;
     this.#hasDrawn = true;
   }
 
-  /** Code has run whose reads are not all seen. */
+  /** Call this when code runs whose reads are not all seen. */
   noteGap(): void {
     this.#hasGap = true;
     if (this.#hasDrawn) this.#onDependence();

@@ -25,7 +25,7 @@ export class FileAccesses {
   readonly #lookup: FileLookup;
   readonly #roots: readonly string[];
   readonly #footprints: () => Footprints;
-  /** By descriptor. Each entry is also the owner of the position, which even a read moves. */
+  /** The open files, by descriptor. Each entry is also the owner of the file position, which even a read moves. */
   readonly #opened = new Map<number, { readonly path: string; readonly id: string | undefined }>();
 
   constructor(lookup: FileLookup, roots: readonly string[], footprints: () => Footprints) {
@@ -41,7 +41,7 @@ export class FileAccesses {
     this.#footprints().noteBirth(opened);
   }
 
-  /** `call`: the name of a native function. `file`: its first argument. */
+  /** Returns the name of the file that a native function uses. `file` is the first argument of that function. */
   nameOf(call: string, file: unknown): FileName {
     if (!callsOfOneFile.test(call)) return undefined;
     if (typeof file === 'string') return file.includes('..') ? undefined : this.#nameOfPath(resolve(file));
@@ -76,7 +76,7 @@ export class FileAccesses {
     return opened !== undefined && opened.id === this.#lookup.inodeOf(file as number)?.id ? opened : undefined;
   }
 
-  /** `id`: of the inode that the path must still lead to. */
+  /** `id` identifies the inode to which the path must still lead. */
   #nameOfPath(path: string, id?: string): FileName {
     const root = this.#roots.findIndex((each) => isInside(path, [each]));
     if (root < 0 || this.#lookup.realPathOf(path) !== path) return undefined;

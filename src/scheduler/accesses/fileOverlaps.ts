@@ -16,9 +16,9 @@ export class FileOverlaps {
   readonly #operations: Operations;
   readonly #files: FileAccesses;
   readonly #onOverlap: (line: string) => void;
-  /** By operation that has yet to take place: the line that has read files meanwhile. */
+  /** Maps each pending operation to the line that read its file synchronously meanwhile. */
   readonly #readMeanwhile = new Map<Operation, string>();
-  /** That line for the operation that is taking place. */
+  /** The line that read the file of the running operation while that operation was pending. */
   #lineOfRunning: string | undefined;
 
   constructor(operations: Operations, files: FileAccesses, onOverlap: (line: string) => void) {
@@ -50,7 +50,7 @@ export class FileOverlaps {
     else if (!this.isPoolActing && this.#listUnderWay(file).length > 0) this.#onOverlap(line);
   }
 
-  /** It will never show what the remaining operations do. */
+  /** After an exit, the pending operations never show whether they change their files, so each counts as an overlap. */
   noteExit(): void {
     for (const line of this.#readMeanwhile.values()) this.#onOverlap(line);
   }

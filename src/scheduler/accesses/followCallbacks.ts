@@ -1,6 +1,6 @@
 // Follows promises and callbacks, which can run code without probes, such as the `resolve` of `setTimeout(resolve)`.
 //
-// Each gets again what was handed over when it was set up.
+// When one runs, the values that were handed over at its creation are handed over again. watchAccesses.ts defines the terms of this folder.
 
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import type { Footprints } from './footprints.ts';

@@ -1,4 +1,4 @@
-// Collects the locations that the running step reads and writes. See model/schedule/choices.ts.
+// Collects the locations that the running step reads and writes. watchAccesses.ts defines the terms of this folder.
 
 import { type Footprint, type Location, type Uses, wholeOwner } from '../../model/schedule/choices.ts';
 import { hashText } from '../../model/schedule/random.ts';
@@ -6,14 +6,14 @@ import { hashText } from '../../model/schedule/random.ts';
 /** The parts of the world that steps share. `resolvers` stands for all functions that settle a promise that is not known. */
 export type WorldPart = 'output' | 'files' | 'folders' | 'timers' | 'resolvers' | `descriptor ${number}` | `waking ${string}`;
 
-/** A write that may have left another value. `bornAt`: the step that has created its owner, or 0. */
+/** A write that may have changed the value. `bornAt` is the step that created its owner, or 0. */
 export interface Change {
   readonly location: Location;
   readonly bornAt: number;
 }
 
 class UseList {
-  /** By the text of a location. */
+  /** Both maps have the text of a location as their key. */
   readonly reads = new Map<string, Location>();
   readonly writes = new Map<string, Location>();
   isComplete = true;
@@ -34,7 +34,7 @@ export class Footprints {
   readonly #births = new WeakMap<object, number>();
   readonly #onNotUnderstood: () => void;
   #own = new UseList();
-  /** Set while the continuation of a join runs. */
+  /** The uses of the continuation of a join, while it runs. */
   #continuation: UseList | undefined;
   #changes = new Map<string, Change>();
 
@@ -46,14 +46,17 @@ export class Footprints {
     return [...this.#changes.values()];
   }
 
-  /** For an owner that has just been created. */
+  /** Call this for an owner that was just created. */
   addOwner(owner: object): void {
     if (this.#numbers.has(owner)) return;
     this.#numbers.set(owner, ++this.owners);
     this.#births.set(owner, this.step);
   }
 
-  /** For an object that is probably new if it has not been met, such as a result. That is only used to compare the passes of a loop. */
+  /**
+   * Presumes that an object which was not seen before is new, as a result usually is. Only the comparison of the iterations of a loop
+   * relies on that.
+   */
   noteBirth(owner: object): void {
     if (!this.#numbers.has(owner)) this.#births.set(owner, this.step);
   }
@@ -71,7 +74,10 @@ export class Footprints {
     return this.#births.get(owner) ?? 0;
   }
 
-  /** Without a key, it concerns the whole owner. `isChange`: false for a write that is known to leave the value as it is. */
+  /**
+   * Records a read or a write. Without a key, it concerns the whole owner. `isChange` is false for a write that is known to keep the
+   * value.
+   */
   access(owner: object, key: PropertyKey | undefined, isWrite: boolean, isChange: boolean = isWrite): void {
     if (this.step === 0) return;
     const location: Location = [this.numberOf(owner), key === undefined ? wholeOwner : hashOf(key)];
@@ -79,7 +85,7 @@ export class Footprints {
     if (isChange) this.#changes.set(location.join(), { location, bornAt: this.birthOf(owner) });
   }
 
-  /** For a field whose write was noted before its new value was known. */
+  /** Records a change of a field whose write was recorded before its new value was known. */
   noteChange(owner: object, key: PropertyKey | undefined): void {
     const location: Location = [this.numberOf(owner), key === undefined ? wholeOwner : hashOf(key)];
     this.#changes.set(location.join(), { location, bornAt: this.birthOf(owner) });
@@ -89,18 +95,18 @@ export class Footprints {
     this.#accessNamed([0, hashOf(part)], isWrite);
   }
 
-  /** Without an entry, it concerns all entries of the folder. */
+  /** Records a read or a write of a folder. Without an entry, it concerns all entries. */
   accessFolder(folder: string, entry: string | undefined, isWrite: boolean): void {
     this.#accessNamed([hashOf(folder).toString(36), entry === undefined ? wholeOwner : hashOf(entry)], isWrite);
   }
 
-  /** Adds to the step's own uses after its end. This is no change. */
+  /** Adds to the step's own uses after its end. These writes don't count as changes. */
   addOwnUses(reads: readonly Location[], writes: readonly WorldPart[]): void {
     for (const location of reads) this.#own.add(location, false);
     for (const part of writes) this.#own.add([0, hashOf(part)], true);
   }
 
-  /** The running step may use anything, but leaves nothing behind that could. */
+  /** Makes the running step conflict with every step. Unlike {@link giveUp}, this does not affect later steps. */
   accessAll(): void {
     this.#current.isComplete = false;
   }
@@ -123,7 +129,7 @@ export class Footprints {
     this.#continuation ??= new UseList();
   }
 
-  /** The step's own uses, and those of the continuation if it has run one. */
+  /** Returns the step's own uses, and the uses of the continuation if the step ran one. */
   parts(): { readonly own: Uses; readonly continuation: Uses | undefined } {
     return { own: usesOf([this.#own]), continuation: this.#continuation && usesOf([this.#continuation]) };
   }

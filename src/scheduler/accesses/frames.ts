@@ -1,4 +1,4 @@
-// What the listener of values keeps about the running statement of each call of the program.
+// The state that valueAccesses.ts keeps for each running function of the program, and for the calls in its current statement.
 
 import type { CallFacts } from '../../model/facts/consumers.ts';
 
@@ -6,11 +6,11 @@ import type { CallFacts } from '../../model/facts/consumers.ts';
 export interface Call {
   readonly facts: CallFacts;
   readonly caller: Frame;
-  /** Undefined if it is unknown. */
+  /** The function that is called, or undefined if it is unknown. */
   callee: unknown;
   /** Whether the callee has probes, which tell what it does with its arguments. */
   isProbed: boolean;
-  /** What it gets, unless it is probed. */
+  /** The values that are handed over to the callee, unless it has probes. */
   readonly handed: unknown[];
   /** The positions of the arguments that are random numbers. */
   readonly randomPositions: Set<number>;
@@ -20,28 +20,28 @@ export interface Call {
 export interface Scope {
   readonly frame: Frame;
   readonly isModule: boolean;
-  /** The keys of those that have a random number. */
+  /** The keys of the variables that hold a random number. */
   readonly randomKeys: Set<string>;
-  /** By key: the last value that was seen. */
+  /** The last value that was seen for each variable. */
   readonly values: Map<string, unknown>;
 }
 
 export class Frame {
-  /** The step in which it has started. */
+  /** The step in which the function started. */
   readonly firstStep: number;
-  /** The step in which it has last run. */
+  /** The step in which the function last ran. */
   step: number;
-  /** What the running statement has done to objects. If that statement goes on after an `await`, it does all of it again. */
+  /** The uses of objects by the running statement. They are repeated if the statement continues after an `await`. */
   readonly uses: (() => void)[] = [];
-  /** The subjects of its loops. */
+  /** The objects over which the function's loops iterate. */
   readonly iterated: Set<unknown> = new Set();
-  /** By the spot of their key: the fields whose objects are known already. */
+  /** The computed fields whose object is known and whose key is still being evaluated, indexed by the spot of the key. */
   readonly openFields: Map<number, { readonly holder: object; readonly isWrite: boolean }> = new Map();
   /** The spots whose next value comes from a random number. */
   readonly randomSpots: Set<number> = new Set();
-  /** The call that has started it, if that has done so itself. */
+  /** The call that started the function directly, without opaque code in between. */
   readonly startedBy: Call | undefined;
-  /** What the code without probes that has called it was working with. */
+  /** The values that opaque code was using when it called the function. */
   readonly handedToCaller: readonly unknown[];
   readonly #calls = new Map<number, Call>();
 
@@ -76,7 +76,7 @@ export class Frame {
     return call;
   }
 
-  /** What the calls of the running statement have got so far. */
+  /** The values that were handed over to the calls of the running statement so far. */
   get handed(): readonly unknown[] {
     return [...this.#calls.values()].flatMap(({ handed }) => handed);
   }

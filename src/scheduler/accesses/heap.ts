@@ -1,12 +1,14 @@
-// Turns the uses of objects into reads and writes.
+// Turns the uses of objects into reads and writes. watchAccesses.ts defines the terms of this folder.
 //
 //     account.balance         reads that field
 //     account.balance = 0     writes it
-//     list.sort()             hands the list to code without probes
+//     list.sort()             hands the list over to opaque code
 //
-// What is handed over counts as read, with all that it leads to. Whether such an object was written too, its state shows at the end of the
-// step. So no method of a collection has to be known by its name. An object whose state can't be seen, such as a promise or an iterator,
-// counts as written, and is presumed to lead to what was handed over when it got its content.
+// An object that is handed over counts as read, and so does every object that is reachable from it. Its *state*, which is its fields and
+// entries, is compared at the end of the step to find writes. So the methods of collections need not be known by name.
+//
+// An object with a *hidden* state, such as a promise or an iterator, counts as written. It is presumed to reference the values that were
+// handed over when it was created or settled.
 
 import { types } from 'node:util';
 import type { Footprints } from './footprints.ts';
@@ -18,13 +20,13 @@ const maxParts = 200_000;
 export class Heap {
   readonly #footprints: Footprints;
   readonly #platform: Platform;
-  /** By object with a hidden state: what it may lead to. */
+  /** Maps each object with a hidden state to the values that it may reference. */
   readonly #contents = new WeakMap<object, readonly unknown[]>();
-  /** By function that settles a promise: that promise, or null if it is unknown. */
+  /** Maps each `resolve` or `reject` function to its promise, or to null if that is unknown. */
   readonly #promises = new WeakMap<object, object | null>();
-  /** What the running step has handed over, with its state at that time. */
+  /** The objects that the running step has handed over, each with its state at that time. */
   readonly #states = new Map<object, readonly unknown[] | undefined>();
-  /** The same for the built-ins that it has passed as data. */
+  /** The built-ins that the running step has passed as data, each with its state at that time. */
   readonly #builtInStates = new Map<object, readonly unknown[]>();
   readonly #writtenFields: { readonly holder: object; readonly key: PropertyKey; readonly before: unknown }[] = [];
   #parts = 0;
@@ -34,7 +36,7 @@ export class Heap {
     this.#platform = platform;
   }
 
-  /** The object has a hidden state, which may lead to these values. */
+  /** Records that the object has a hidden state, which may reference these values. */
   hide(object: object, contents: readonly unknown[]): void {
     this.#contents.set(object, contents);
   }
@@ -43,7 +45,7 @@ export class Heap {
     return this.#contents.get(object) ?? [];
   }
 
-  /** For the result of a call that has got these values. */
+  /** Call this with the result of an opaque call that got the `handed` values. */
   noteResult(result: object, handed: readonly unknown[]): void {
     if (this.#contents.has(result) || types.isProxy(result) || this.#platform.has(result)) return;
     const isBound = typeof result === 'function' && kindOfFunction(result) === 'bound';
@@ -71,7 +73,7 @@ export class Heap {
     return undefined;
   }
 
-  /** To be called before the write. A new key changes the order of the keys, and the length of an array. */
+  /** Call this before the write. A new key writes the whole object, because it changes the order of the keys or the length of an array. */
   write(holder: object, key: PropertyKey): void {
     this.read(holder, key);
     if (isExotic(holder)) return;
@@ -91,7 +93,7 @@ export class Heap {
     }
   }
 
-  /** For a value that code without probes gets as data. If it is a built-in, that code can read and change its fields. */
+  /** Call this for a value that opaque code gets as data. If the value is a built-in, that code can read and change its fields. */
   expose(value: unknown): void {
     const builtIn = value as object;
     if (!this.#platform.has(value) || this.#footprints.step === 0 || this.#builtInStates.has(builtIn)) return;
@@ -117,7 +119,7 @@ export class Heap {
     this.handOver(holder);
   }
 
-  /** Returns what the object leads to. */
+  /** Records the use of one object, and returns the values that it references. */
   #visit(object: object): readonly unknown[] {
     this.#states.set(object, undefined);
     const effect = this.#platform.get(object);
@@ -164,12 +166,12 @@ export class Heap {
   }
 }
 
-/** Its fields are not what they seem: they run code, or are the bytes of a buffer that other views can share. */
+/** Whether the fields of an object run code, or are the bytes of a buffer that other views can share. */
 function isExotic(object: object): boolean {
   return types.isProxy(object) || ArrayBuffer.isView(object);
 }
 
-/** As `list.values()`, or the result of its `map`. */
+/** Whether an object is a built-in iterator, such as `list.values()` or the result of its `map`. */
 export function isNativeIterator(object: object): boolean {
   const prototype: object | null = Object.getPrototypeOf(object);
   if (prototype === null || types.isProxy(prototype)) return false;
@@ -182,7 +184,7 @@ function inheritsFromProxy(object: object): boolean {
   return prototype !== null && (types.isProxy(prototype) || inheritsFromProxy(prototype));
 }
 
-/** All that code without probes can see and change in the object itself. */
+/** Returns everything that opaque code can see and change in the object itself. */
 export function stateOf(object: object): readonly unknown[] {
   const state: unknown[] = [Object.getPrototypeOf(object), Object.isExtensible(object)];
   const isError = types.isNativeError(object);
@@ -198,7 +200,7 @@ export function stateOf(object: object): readonly unknown[] {
   return state;
 }
 
-/** An accessor has no value that could stay the same. */
+/** Returns the value of a field. An accessor gets a new symbol, so that it always counts as changed. */
 function fieldOf(holder: object, key: PropertyKey): unknown {
   const property = Reflect.getOwnPropertyDescriptor(holder, key);
   return property !== undefined && 'value' in property ? property.value : Symbol();

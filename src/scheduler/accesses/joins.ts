@@ -1,10 +1,14 @@
-// Tells when a step ends by settling an input of `Promise.all` or `allSettled`. See `Arrival` in model/schedule/choices.ts.
+// Finds the steps that end by settling an input of `Promise.all` or `Promise.allSettled`. watchAccesses.ts defines the terms of this folder.
+//
+// A *join* is one such call. A step *arrives* at a join when it settles an input. The *continuation* is the code that runs after the last
+// arrival. See also `Arrival` in model/schedule/choices.ts.
 //
 //     Promise.all([a, b])      creates the promise of the join, and then one reaction for each input
-//     a is fulfilled           its reaction only counts, which reads the join
+//     a is fulfilled           its reaction only counts the input, which is a read of the join
 //     b is fulfilled           its reaction settles the join, and the continuation follows
 //
-// If a job runs afterwards that does not follow from the reaction, it would be mixed with the continuation. The step then writes the join.
+// Two arrivals only read the join, so their order needs no further run. That holds only if the reaction is the last job of its step. An
+// unrelated job after it would be mixed with the continuation, so such a step writes the join.
 
 import { types } from 'node:util';
 import type { Internals } from '../internals.ts';
@@ -21,14 +25,14 @@ interface Join {
 const { all, allSettled, prototype } = Promise;
 
 export class Joins {
-  /** Called when the continuation starts. */
+  /** A listener that is called when the continuation starts. */
   onContinuation: (() => void) | undefined;
   readonly #footprints: Footprints;
   readonly #heap: Heap;
   readonly #stateOf: Internals['stateOf'];
   readonly #byCall = new WeakMap<Call, Join | null>();
   readonly #byReaction = new WeakMap<object, Join>();
-  /** Where the running step has arrived, with the promises and callbacks that have been created or settled since. */
+  /** The join at which the running step has arrived. `followers` are the promises and callbacks that were created or settled since. */
   #arrival: { readonly join: Join; readonly followers: Set<unknown>; isLastJob: boolean } | undefined;
 
   constructor(footprints: Footprints, heap: Heap, stateOf: Internals['stateOf']) {
@@ -37,7 +41,7 @@ export class Joins {
     this.#stateOf = stateOf;
   }
 
-  /** `call`: the function without probes that is running. */
+  /** Call this for each new promise. `call` is the opaque call that is running. */
   notePromise(promise: object, parent: object | undefined, call: Call | undefined): void {
     this.noteFollower(promise);
     if (call === undefined || (call.callee !== all && call.callee !== allSettled)) return;
@@ -50,7 +54,7 @@ export class Joins {
     this.#arrival?.followers.add(resource);
   }
 
-  /** To be called before the settlement counts as a write. Returns what the value leads to, if this is the promise of a join. */
+  /** Call this before the settlement counts as a write. For the promise of a join, it returns the inputs, which its value references. */
   noteSettled(promise: object): readonly unknown[] | undefined {
     this.noteFollower(promise);
     if (promise !== this.#arrival?.join.promise) return undefined;
@@ -60,7 +64,7 @@ export class Joins {
     return this.#arrival.join.inputs;
   }
 
-  /** To be called before each job of a promise and each callback. Returns whether that is a reaction which only counts. */
+  /** Call this before each promise job and each callback. Returns whether the job is a reaction that only counts an input. */
   startJob(resource: object, parent?: object): boolean {
     const arrival = this.#arrival;
     if (arrival !== undefined && !arrival.followers.has(resource) && !arrival.followers.has(parent)) arrival.isLastJob = false;
@@ -72,7 +76,10 @@ export class Joins {
     return onlyCounts;
   }
 
-  /** Returns the number of the join at which the step has arrived with its last job. `isOrdered`: whether it conflicts with all anyway. */
+  /**
+   * Returns the number of the join at which the step arrived with its last job. `isOrdered` says that the step conflicts with every other
+   * step anyway, so that the arrival counts as a write.
+   */
   endStep(isOrdered: boolean): number | undefined {
     const arrival = this.#arrival;
     this.#arrival = undefined;
@@ -83,7 +90,7 @@ export class Joins {
   }
 }
 
-/** Null if the inputs could run code, as an iterator or a thenable does. */
+/** Returns null if reading the inputs could run code, as it does for an iterator or a thenable. */
 function createJoin(promise: object, { callee, handed }: Call): Join | null {
   const list = handed.at(-1);
   if (!handed.includes(Promise) || !Array.isArray(list) || types.isProxy(list)) return null;

@@ -6,14 +6,14 @@ import { patternMark } from '../../model/facts/consumers.ts';
 import { statelessExports, statelessGlobals } from './statelessBuiltIns.ts';
 
 /**
- * What using one can do, apart from reading and changing its receiver and its arguments. `nothing` includes starting a timer, and using
+ * What a built-in can do, apart from reading and changing its receiver and its arguments. `nothing` includes starting a timer, and using
  * files, which the scheduler sees itself. `anything` ends with its step, and is the effect of whatever may have a state of its own.
  */
 export type Effect = 'nothing' | 'prints' | 'clearsTimer' | 'anything';
 
 export type Platform = ReadonlyMap<unknown, Effect>;
 
-/** These run code without probes, hide what they lead to, or lead to everything. */
+/** These globals run code without probes, hide the values that they reference, or reference everything. */
 const obscureGlobals: ReadonlySet<string> = new Set(
   'eval Function globalThis console WebAssembly Proxy WeakMap WeakSet WeakRef FinalizationRegistry SharedArrayBuffer Atomics'.split(' '),
 );
@@ -57,7 +57,10 @@ export function describePlatform(): Platform {
   return effects;
 }
 
-/** The accessors of a class or a module that keep a state, as `RegExp.$1` does. Those of a prototype belong to their receiver. */
+/**
+ * Returns the accessors of a class or a module that keep a state, as `RegExp.$1` does. The state of a prototype's accessor belongs to its
+ * receiver.
+ */
 export function statefulAccessorsOf(owner: object): readonly unknown[] {
   if (typeof owner !== 'function' && Object.hasOwn(owner, 'constructor')) return [];
   const properties = Reflect.ownKeys(owner).map((key) => Reflect.getOwnPropertyDescriptor(owner, key)!);
@@ -98,7 +101,10 @@ export function kindOfFunction(value: object): FunctionKind {
   return kinds.get(value)!;
 }
 
-/** Whether it may read from its arguments before its first probe. A class or a function may have the mark of one within it. */
+/**
+ * Whether a function may read from its arguments before its first probe, as a destructuring parameter does. The mark can also belong to an
+ * inner function.
+ */
 export function takesArgumentsApart(probed: object): boolean {
   return Reflect.apply(fresh.toString, probed, []).includes(patternMark);
 }

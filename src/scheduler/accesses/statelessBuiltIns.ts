@@ -7,7 +7,7 @@ export const statelessGlobals: readonly string[] = `Object Array Number Boolean 
   decodeURIComponent ArrayBuffer DataView Int8Array Uint8Array Int16Array Uint16Array Int32Array Uint32Array Float32Array Float64Array
   BigInt64Array Buffer structuredClone queueMicrotask setTimeout setInterval setImmediate`.split(/\s+/);
 
-/** By module. */
+/** The stateless exports of each module. */
 export const statelessExports: Readonly<Record<string, 'all' | readonly string[]>> = {
   assert: 'all',
   events: 'all',

@@ -21,7 +21,7 @@ const maxEntries = 2000;
 
 export class StepTrace {
   readonly entries: TraceEntry[] = [];
-  /** For each loop over a collection that has moved on, and each promise that was settled: the step that has created it. */
+  /** The steps that created the loops over collections which advanced in this step, and the promises which it settled. */
   readonly progressOn: number[] = [];
 
   add(within: ProbedFunction, spot: number, frame: Frame, value: unknown): void {
@@ -38,7 +38,7 @@ export class StepTrace {
   }
 }
 
-/** Such as `lock.js:4`: the user's last condition among the entries, or else the user's last line. */
+/** Returns the line of the user's last condition among the entries, or else the user's last line, such as `lock.js:4`. */
 export function lineOfLoop(entries: readonly TraceEntry[]): string {
   const ofUser = entries.filter(({ within }) => !isInPackage(within.file));
   const { within, spot } = ofUser.findLast(({ isTested }) => isTested) ?? ofUser.at(-1) ?? entries.at(-1)!;
@@ -48,7 +48,7 @@ export function lineOfLoop(entries: readonly TraceEntry[]): string {
 /** Deeper objects count as different. */
 const maxDepth = 4;
 
-/** Whether a pass has got the same from a value as the pass before. `isOwn`: whether one of the two passes has created an object. */
+/** Whether two iterations of a loop saw equivalent values. `isOwn` says whether one of the two iterations created an object. */
 export function areAlike(value: unknown, earlier: unknown, isOwn: (object: object) => boolean, depth: number = 0): boolean {
   if (Object.is(value, earlier)) return true;
   if (Object(value) !== value || Object(earlier) !== earlier || depth === maxDepth) return false;

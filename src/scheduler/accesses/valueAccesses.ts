@@ -1,8 +1,10 @@
-// Tells from the values of `--variables` which variables and objects the running step uses.
+// Derives the variables and objects that the running step uses from the values of its spots. watchAccesses.ts defines the terms of this folder.
 //
-// Code can only get at an object through a variable, and each variable has a spot, or else its function has a gap. So it is enough to
-// follow each value to its consumer. `forks[i].take(order)` reads `forks`, `i`, that element and its `take`. If `take` has probes, its own
-// values tell the rest. Otherwise the element and `order` are handed over: see heap.ts.
+// Code reaches an object only through a variable. Each use of a variable has a spot, or else its function has a *gap*, which makes the step
+// not understood. So it is enough to follow each value to its *consumer*: the field access, call or loop that uses it.
+//
+// `forks[i].take(order)` reads `forks`, `i`, that element and its `take`. If `take` has probes, its own values show what it does. Otherwise
+// the element and `order` are handed over: see heap.ts.
 
 import { types } from 'node:util';
 import type { ConsumedSpot, Consumer, ProbedFunction, ValueListener } from '../../model/facts/consumers.ts';
@@ -19,12 +21,12 @@ const variableRoles: ReadonlySet<string> = new Set(['variable', 'parameter', 'de
 const resultRoles: ReadonlySet<string> = new Set(['call', 'await', 'caught', 'parameter', 'computed', 'this']);
 
 export class ValueAccesses implements Omit<ValueListener, 'run'> {
-  /** What the code without probes that may run now is working with. A callback or a promise that it creates can use that later. */
+  /** The values that opaque code may be using now. A callback or a promise that such code creates can use them later. */
   handed: readonly unknown[] = [];
   /** The promise that was created last, until the parameters of its executor have been seen. */
   newPromise: object | null = null;
   trace: StepTrace = new StepTrace();
-  /** How many have started in this run. */
+  /** How many statements have started in this run. */
   statements = 0;
   readonly #footprints: Footprints;
   readonly #heap: Heap;
@@ -33,11 +35,11 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   readonly #scopes = new Map<number, Scope>();
   /** The scopes of the top-level code of all files. */
   readonly #modules = new Map<Scope, string>();
-  /** Those behind the typed arrays that the program has had. */
+  /** The buffers of all typed arrays that the program has used. */
   readonly #buffers = new WeakSet<object>();
   /** The call whose callee or argument was the last value. */
   #lastCall: Call | undefined;
-  /** The same, until the next job starts. */
+  /** The last call that got an argument. It is cleared when the next job starts. */
   #runningCall: Call | undefined;
   #last: { readonly file: string; readonly line: number } | undefined;
 
@@ -48,7 +50,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     this.#platform = platform;
   }
 
-  /** Of the last spot that has run; undefined before the program has started. */
+  /** The line of the last spot that ran. It is undefined before the program starts. */
   get line(): { readonly file: string; readonly line: number } | undefined {
     return this.#last;
   }
@@ -58,7 +60,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     return this.#runningCall === this.#lastCall ? this.#lastCall : undefined;
   }
 
-  /** A job of a promise or a callback starts, whose code without probes works with these values. */
+  /** Call this when a promise job or a callback starts. Its opaque code can use the `handed` values. */
   startJob(handed: readonly unknown[]): void {
     this.handed = handed;
     this.#runningCall = undefined;
@@ -125,7 +127,10 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     this.#footprints.addOwner(scope);
   }
 
-  /** Undefined for a call whose start was not seen. */
+  /**
+   * Returns the frame of a call, and repeats the uses of its statement if that continues in a new step. It is undefined if the call's
+   * start was not seen.
+   */
   #resume({ file, spots }: ProbedFunction, index: number, id: number): Frame | undefined {
     const { step } = this.#footprints;
     const { gapLine } = spots[0]!;
@@ -133,7 +138,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     // What runs before the first choice is the same in all orders.
     if (frame === undefined || (gapLine !== undefined && step > 0)) this.#noteGap(file, gapLine ?? spots[index]!.line);
     this.#last = { file, line: spots[index]!.line };
-    // But a random number is not.
+    // A random number can differ between runs even before the first choice.
     if (gapLine !== undefined) this.#chance.noteGap();
     if (frame === undefined || frame.step === step) return frame;
 
@@ -240,7 +245,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     this.#passArgument(callee, 1, call);
   }
 
-  /** `position`: 0 for a value that code without probes takes apart first. */
+  /** A `position` of 0 stands for a value that opaque code takes apart first, as a spread does. */
   #passArgument(value: unknown, position: number, call: Call): void {
     if (!call.isProbed || position === 0) {
       call.handed.push(value);
@@ -266,7 +271,7 @@ function showsUseOfArguments(callee: object): boolean {
   return kindOfFunction(callee) === 'probed' && !isDerivedClass(callee) && !takesArgumentsApart(callee);
 }
 
-/** Its constructor passes its arguments on, perhaps to one without probes. */
+/** The constructor of a derived class passes its arguments on, perhaps to a constructor without probes. */
 function isDerivedClass(callee: object): boolean {
   return typeof Object.getPrototypeOf(callee) === 'function' && Object.getPrototypeOf(callee) !== Function.prototype;
 }

@@ -1,4 +1,19 @@
-// Puts together what tells the footprint of a step: the values of the tracer, the hooks of promises and callbacks, and the calls of files.
+// Computes the footprint of each step for `explore --all`, from the tracer's values, the hooks of promises and callbacks, and file calls.
+//
+// The files of this folder share these terms:
+//
+// - A *step* is one callback of the event loop with the microtasks after it. The search chooses the order of steps.
+// - An *owner* is an object or a scope of variables. A *location* is one key of an owner, or the whole owner.
+// - The *footprint* of a step is the locations that it reads and writes. Two steps *conflict* if one writes a location that the other uses.
+//   The search tries both orders only for steps that conflict.
+// - A *spot* is an expression with a probe. Code without probes, such as a built-in, is opaque, and the values that it gets are *handed over*.
+// - A step is *not understood* if it ran code whose effects are unknown. It then conflicts with every step, and so do all later steps.
+//
+//     setTimeout(() => { cart.total += 5; });          reads `cart`, and writes the field `total`
+//     setTimeout(() => { log.push('paid'); });         reads `log`, and hands the array over, which turns out to be a write
+//     setTimeout(() => { console.log(cart); });        hands `cart` over, which reads all of its fields, and writes the output
+//
+// The first and the third step conflict, and the second is independent. So the search needs two runs instead of six.
 
 import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
@@ -38,7 +53,7 @@ interface AccessParts {
 }
 
 export class Accesses {
-  /** These are called before the first code of each run. */
+  /** Listeners that are called before the first code of each run. */
   readonly onFirstCode: (() => void)[] = [];
   readonly #internals: Internals;
   readonly #parts: AccessParts;
@@ -70,13 +85,13 @@ export class Accesses {
     return this.#statementsAtExit === this.#run.values.statements;
   }
 
-  /** Such as `bank.js:12`: the last line of the program that has run. */
+  /** The last line of the program that ran, such as `bank.js:12`. */
   get line(): string {
     const last = this.#run.values.line;
     return last === undefined ? 'an unknown line' : `${basename(last.file)}:${last.line}`;
   }
 
-  /** To be called when all built-ins are patched. */
+  /** Call this when all built-ins are patched. */
   start(): void {
     this.#platform = describePlatform();
     this.#run = this.#createRun();
@@ -99,7 +114,7 @@ export class Accesses {
     );
   }
 
-  /** For the next run of a warm process. */
+  /** Resets the state for the next run in a warm process. */
   restart(): void {
     this.#runCount++;
     this.#statementsAtExit = undefined;

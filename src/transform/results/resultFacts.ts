@@ -1,4 +1,11 @@
 // Gives the awaits of a function the facts of model/facts/resultUses.ts.
+//
+// A *position* orders the code of a function by its awaits. An await has an even position, and the code between two awaits an odd one:
+//
+//     const row = cache.get(id);      1, before the first await
+//     const price = await quote();    2
+//     log(price);                     3
+//     await save(row, price);         4, which uses the results from 1 and 2
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { encodeUses, type ResultUse } from '../../model/facts/resultUses.ts';
@@ -14,7 +21,7 @@ import { type Body, followResult } from './followResult.ts';
 const maxAwaits = 100;
 const maxUses = 24;
 
-/** By `await`. `lineAt`: of an offset. */
+/** Returns the facts of each `await`. `lineAt` returns the line of an offset in the source. */
 export function findResultFacts(tree: TreeIndex, source: string, lineAt: (offset: number) => number): ReadonlyMap<Node, SiteFacts> {
   const facts = new Map<Node, SiteFacts>();
   const calls = tree.all('CallExpression', 'TaggedTemplateExpression');
@@ -26,7 +33,7 @@ export function findResultFacts(tree: TreeIndex, source: string, lineAt: (offset
     for (const call of inSubtree(calls, owner ?? tree.root)) {
       if (call.owner !== owner || !mayBeSynchronousRead(call)) continue;
       const position = body.positionOf(call.node);
-      const next = (position - 1) / 2;
+      const next = awaitAfter(position);
       if (awaits[next] === undefined) continue;
       const called = is(call.node, 'CallExpression') ? call.node.callee : call.node.tag;
       const callee = lastSegment(called)?.name ?? '?';
@@ -35,9 +42,25 @@ export function findResultFacts(tree: TreeIndex, source: string, lineAt: (offset
     }
     if (uses.every((each) => each.length === 0)) continue;
     for (const [at, { node }] of awaits.entries())
-      facts.set(node, { position: 2 * at + 2, ...(uses[at]!.length > 0 && { resultUses: encodeUses(uses[at]!.slice(0, maxUses)) }) });
+      facts.set(node, {
+        position: positionOfAwait(at),
+        ...(uses[at]!.length > 0 && { resultUses: encodeUses(uses[at]!.slice(0, maxUses)) }),
+      });
   }
   return facts;
+}
+
+function positionOfAwait(index: number): number {
+  return 2 * index + 2;
+}
+
+function positionAfterAwaits(count: number): number {
+  return 2 * count + 1;
+}
+
+/** Returns the index of the await that follows the code at a position. For the position of an await, the result is no integer. */
+function awaitAfter(position: number): number {
+  return (position - 1) / 2;
 }
 
 function describeBody(tree: TreeIndex, source: string, owner: IndexedPath['owner'], awaits: readonly IndexedPath[]): Body {
@@ -45,11 +68,11 @@ function describeBody(tree: TreeIndex, source: string, owner: IndexedPath['owner
   const countUpTo = (offset: number): number => countBefore(awaits.length, (at) => awaits[at]!.node.end <= offset);
   const positionOf = (node: Node): number => {
     const around = awaits.findIndex((each) => contains(each.node, node));
-    return around < 0 ? 2 * countUpTo(node.end) + 1 : 2 * around + 2;
+    return around < 0 ? positionAfterAwaits(countUpTo(node.end)) : positionOfAwait(around);
   };
   return {
     owner,
-    positionAfter: (offset) => 2 * countUpTo(offset) + 1,
+    positionAfter: (offset) => positionAfterAwaits(countUpTo(offset)),
     positionOf,
     ...describeBranchCalls(tree, source, owner, positionOf),
     fieldsIn(node) {

@@ -1,7 +1,13 @@
 // Explains a deadlock that the database has reported, with the transactions of its cycle.
 //
-// The server only says which statement it has aborted. The holder of that statement's row has a statement without an answer too, and so on
-// back to the first. If the keys show no holder, as with a foreign key, it is presumed to be the statement that has waited as long.
+// The server only names the *victim*: the statement that it aborted. Each *member* of the cycle is a transaction that holds one row and
+// wants another.
+//
+//     transaction 1: UPDATE a, UPDATE b      the second statement is the victim, and wants b
+//     transaction 2: UPDATE b, UPDATE a      holds b. Its second statement has no response, and wants a, which transaction 1 holds
+//
+// The search follows the holders from the victim until it returns to the victim's transaction. If the keys show no holder, as with a foreign
+// key, the other member is presumed to be the statement that waited longest beside the victim.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Command } from '../../../model/trace/commands.ts';
@@ -27,7 +33,7 @@ import { wasRetried } from './retriedCommands.ts';
 import { blockersOf } from './rowLocks.ts';
 
 interface Member {
-  /** The statement that has taken what the member before it wants; undefined if unknown. */
+  /** The statement that locked the row which the previous member wants. It is undefined if that is unknown. */
   readonly holds: Command | undefined;
   readonly wants: Command;
 }
@@ -37,14 +43,14 @@ const sameOrder = translatableText('Lock rows and tables in the same order in ev
 const maxLines = 10;
 const maxMembers = 8;
 
-/** One for each line. O(commands) for each. */
+/** Returns one finding for each source line whose statements were aborted. Each finding takes O(commands). */
 export function findServerDeadlocks(trace: Trace): readonly Found[] {
   const victims = commandsOf(trace).filter(({ service, span }) => trace.strings[trace.spans.detail[span]] === deadlockErrors[service]);
   const byLine = Map.groupBy(victims, (victim) => sourceOfCommand(trace, victim));
   return limited(trace, [...byLine.values()], maxLines, 'deadlocks of databases').map((alike) => describe(trace, alike));
 }
 
-/** Starts with the victim. Undefined unless the locks lead back to it. */
+/** Returns the members of the cycle, starting with the victim, or undefined if the locks do not lead back to the victim. */
 function cycleOf(trace: Trace, victim: Command): readonly Member[] | undefined {
   const transactions = transactionsByCommand(trace);
   const others: Member[] = [];
@@ -103,7 +109,7 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
   };
 }
 
-/** The last statements of a transaction before this one. Any of them can have taken the lock. */
+/** Returns the last statements before this one in its transaction. Any of them can have taken the lock. */
 function earlierOf(trace: Trace, command: Command): readonly Command[] {
   const all = transactionsByCommand(trace).get(command)?.commands ?? [];
   return all.slice(0, Math.max(0, all.indexOf(command))).slice(-maxMembers);
@@ -133,7 +139,7 @@ function partyOf(trace: Trace, members: readonly Member[], position: number): Pa
   };
 }
 
-/** Those of the function that has sent it, and of its callers. */
+/** Returns the waits of the function that sent the command, and the waits of its callers. */
 function waitsFor(trace: Trace, command: Command): readonly Evidence[] {
   const call = callsOf(trace).byCommand.get(command);
   const callers = call === undefined ? [] : callersOf(trace, call, sentAt(trace, command));

@@ -1,4 +1,9 @@
-// Collects what a call has relied on: the tests that have let it get to a row, and the reads of a place from which a value is computed.
+// Finds the reads and guards on which a call relied. findValueRaces.ts defines the terms of this folder.
+//
+//     const left = stock.count;          a stale read, if another call writes `stock.count` during the await
+//     if (left === 0) return;            a guard of the last line
+//     await pay();
+//     stock.count = left - 1;            `readsBehind` this value returns the first line
 
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
 import { isWithinLimit } from '../../cutSearches.ts';
@@ -9,16 +14,16 @@ import { backwardSlice } from '../slice/backwardSlice.ts';
 import type { SliceNode } from '../slice/slicer.ts';
 import { isOwnRow, type Overlap } from './overlaps.ts';
 
-/** The reads of a place before and after the write of the other call. The parents of each lead to the value in question. */
+/** The reads of a place before and after the other call's write. The parents of each node lead to the value that was computed from it. */
 export interface Reads {
   readonly stale: readonly SliceNode[];
   readonly fresh: readonly SliceNode[];
 }
 
-/** The search for one write visits at most so many rows, the nearest first. */
+/** The search for one write visits at most this many rows, the nearest first. */
 const maxNodes = 300;
 const maxScannedRows = 300;
-/** For all writes of one expression, so that a busy line can't take the time of the others. */
+/** All writes of one expression share this budget, so that a busy line can't use up the time of the other lines. */
 const maxNodesPerSpot = 100_000;
 
 export class Evidence {
@@ -29,13 +34,16 @@ export class Evidence {
     this.log = log;
   }
 
-  /** If not, the report says that some writes were not checked. */
+  /** Whether the expression has budget left. If it has none, the report says that some writes were not checked. */
   hasBudgetFor({ end }: Overlap): boolean {
     const spent = this.#nodesBySpot.get(this.log.rows.spot[end]) ?? 0;
     return isWithinLimit(this.log.trace, spent, maxNodesPerSpot, 'overlapping writes of variables');
   }
 
-  /** Takes the backward slice of `why`, limited to the time of the call and to what a value is computed from. It ends at each read. */
+  /**
+   * Follows a value back to the reads of the place, with the backward slice of `why`. The slice stays within the call, and follows only
+   * data flow.
+   */
   readsBehind(value: ValueIndex, overlap: Overlap): Reads {
     const { log } = this;
     const { place, other, end, branch } = overlap;
@@ -58,7 +66,7 @@ export class Evidence {
   }
 }
 
-/** `why` also follows what may matter, such as the arguments of a request. A finding needs more than that. */
+/** Whether the parent of a node is computed from it. `why` also follows inputs that only may matter, such as the arguments of a request. */
 function isComputedFrom(log: ValueLog, { row, parent, dependence }: SliceNode): boolean {
   if (parent === undefined) return true;
   if (dependence === 'control') return false;
@@ -70,7 +78,7 @@ function isComputedFrom(log: ValueLog, { row, parent, dependence }: SliceNode): 
   return result !== undefined && log.isSame(result.row, row);
 }
 
-/** The tests within a branch that have decided that `row` is reached. Of a test in a loop, only the last pass counts. */
+/** Returns the guards of `row` within a branch. For a condition in a loop, only its last iteration counts. */
 export function guardsOf(log: ValueLog, row: ValueIndex, branch: Branch): readonly ValueIndex[] {
   const bySpot = new Map<number, ValueIndex>();
   let count = 0;

@@ -1,13 +1,24 @@
-// Finds the anomalies that the values prove, without a question: it asks `why` of each write that has replaced one of another call.
+// Finds lost updates and stale checks in the values that `--variables` has recorded.
+//
+// The files of this folder share these terms:
+//
+// - A *row* is one recorded value, and a *spot* is the expression in the source that produced it. Rows are numbered in the order of time.
+// - A *place* is a variable, or one field of one object.
+// - An *overlap* is two successive writes of a place by concurrent calls. `other` is the earlier write, and `own` the later one.
+// - A read is *stale* if it comes before `other`, and *fresh* if it comes after it.
+// - A *guard* is a condition that a call had to pass to reach a row.
 //
 //     deposit(1)               deposit(2)
 //     reads balance: 0
-//                              reads balance: 0        `read`
+//                              reads balance: 0        `read`, which is stale
 //     writes balance: 1                                `other`
 //                              writes balance: 2       `own`
 //
-// It is a lost update if `own` is computed from `read`. It is a stale check if `read` has only let both calls pass a test that would
-// have stopped the second one after `other`. Names, helpers and files play no part, because the slice follows the values themselves.
+// overlaps.ts finds the two writes. readers.ts confirms that `deposit(2)` read the balance, and evidence.ts follows `own` back to that
+// read. The value 2 was computed from the stale read, so lostUpdates.ts reports a lost update. If the read had only fed a guard, retest.ts
+// would evaluate that guard with the value 1. A different result would prove a stale check.
+//
+// The search follows the values themselves, so the names of variables, helpers and files don't matter.
 
 import { functionCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
@@ -36,7 +47,7 @@ interface Proof {
 
 export type ValueRace = Overlap & Proof;
 
-/** Linear in the number of writes. */
+/** The search takes linear time in the number of writes. */
 export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
   if (hasMissedCalls(log))
     noteLimit(log.trace, 'Async functions of packages ran too often to have all their values recorded, so a race in them can be missing.');
@@ -91,7 +102,10 @@ function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefine
   return undefined;
 }
 
-/** For `if (isReady) return; await started; isReady = true`: both calls have waited for one promise, so no work was done twice. */
+/**
+ * Whether both calls only waited for the same promise, as in `if (isReady) return; await started; isReady = true`. No work was done twice
+ * then.
+ */
 function notesSharedWork(log: ValueLog, { own, other }: Overlap, read: ValueIndex): boolean {
   if (own === null || !log.isSame(own.value, other.value)) return false;
   const { trace, rows } = log;
@@ -107,7 +121,9 @@ function isInCatch(log: ValueLog, row: ValueIndex): boolean {
   return stackOf(log, row).some((each) => log.spotOf(log.statementOf(each)).isInCatch);
 }
 
-/** A call that has taken its slot after the check only gives it back with its next write. */
+/**
+ * Whether the call wrote the place between its read and `own`. It then took a slot after the check, and `own` only gives that slot back.
+ */
 function hasWrittenSince(log: ValueLog, overlap: Overlap, read: ValueIndex): boolean {
   const changes = writersOf(log).changesAt(overlap.place);
   const first = countBefore(changes.length, (each) => changes[each].row < read);
@@ -126,8 +142,8 @@ function writesThirdValue(log: ValueLog, { own, other }: Overlap, read: ValueInd
 }
 
 /**
- * Two calls that set one flag may only note how their waits have ended, unless the write does not depend on that: on no result, no later
- * test, and no choice of a callback.
+ * Whether the write may only record how a wait ended, which two calls can safely do for one flag. That is possible if the write depends
+ * on the awaited result, on a later guard, or on which callback ran.
  */
 function mayBeIntended(log: ValueLog, { own, other }: Overlap, lastTest: ValueIndex): boolean {
   if (own === null || own.kind === 'delete') return true;
@@ -137,7 +153,10 @@ function mayBeIntended(log: ValueLog, { own, other }: Overlap, lastTest: ValueIn
   return isResult || isInCallback || lastTest > other.row;
 }
 
-/** For `for (k = 0; …; k++)` without a declaration: each call has given the variable its first value, and counts on from the other's. */
+/**
+ * Finds a loop variable without a declaration, as in `for (k = 0; …; k++)`. Both calls initialized it, and one continued with the other
+ * call's value.
+ */
 function proveUndeclared(log: ValueLog, { place, own, other }: Overlap): Proof | undefined {
   if (own === null || log.spotOf(own.row).role !== 'setVariable' || log.spotOf(own.row).block !== 0) return undefined;
   const { frame, spot } = log.rows;

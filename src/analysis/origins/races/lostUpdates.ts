@@ -1,4 +1,8 @@
-// Decides from the values whether the second of two overlapping writes has lost the first.
+// Decides whether the later of two overlapping writes lost the earlier one. findValueRaces.ts defines the terms of this folder.
+//
+//     const user = users.get(id);                    reads { name: 'a', age: 1 }
+//     await check(user);                             another call stores { name: 'a', age: 2 }
+//     users.set(id, { ...user, name: 'b' });         is computed from the stale read alone, so the new age is lost
 
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import type { Change } from '../../values/places.ts';
@@ -12,7 +16,7 @@ interface Loss {
   readonly mayBeIntended: boolean;
 }
 
-/** Undefined unless the second write has lost the first. The findings and `why` both ask here. */
+/** Returns undefined unless the later write lost the earlier one. Both the findings and `why` use this function. */
 export function proveLoss(evidence: Evidence, overlap: Overlap): Loss | undefined {
   const { log } = evidence;
   const { own, other } = overlap;
@@ -30,7 +34,10 @@ export function proveLoss(evidence: Evidence, overlap: Overlap): Loss | undefine
   return { read, mayBeIntended: isRestored || guardsOf(log, own.row, overlap.branch).some(comparesOldWithNew) };
 }
 
-/** A value that is computed from the new one too has lost nothing. But in `{ ...rows.get(id), ...patch }`, a field of the patch can have. */
+/**
+ * Returns the stale read behind a write. A value that also depends on a fresh read loses nothing, but in `{ ...rows.get(id), ...patch }` a
+ * field of the patch can still be stale.
+ */
 function staleReadOfWrite(evidence: Evidence, overlap: Overlap, own: Change): ValueIndex | undefined {
   const { log } = evidence;
   const { stale, fresh } = evidence.readsBehind(own.value, overlap);

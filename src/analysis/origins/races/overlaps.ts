@@ -1,4 +1,11 @@
-// Finds the candidates for a race among the values: a write that another call has made while a call was in progress.
+// Finds overlaps: two successive writes of one place by concurrent calls. findValueRaces.ts defines the terms of this folder.
+//
+// The *branch* of a write is the calls that led to it and not to the other write. The *rival* is the outermost call in the branch of `other`.
+//
+//     main ──┬── deposit(1) ── save ── other        the rival is `deposit(1)`
+//            └── deposit(2) ── save ── own          the branch is `save` and `deposit(2)`
+//
+// The writes overlap because `deposit(2)` started before `other`.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
@@ -16,24 +23,24 @@ export interface WritePair {
   readonly place: Place;
   /** The write of the other call. */
   readonly other: Change;
-  /** The next write of the place. Null if the call has thrown before it got that far. */
+  /** The next write of the place. It is null if the call threw before it could write. */
   readonly own: Change | null;
   /** The row of `own`, or of the `throw`. */
   readonly end: ValueIndex;
 }
 
 export interface Overlap extends WritePair {
-  /** The calls that have led to `end`, and were running beside the other call before it wrote. */
+  /** The calls that led to `end`, and that were in progress when the other call wrote. */
   readonly branch: Branch;
   /** The outermost call that has led to `other` and not to `end`; −1 if there is none. */
   readonly rival: FrameIndex;
 }
 
-/** Of spreads within spreads. */
+/** How many levels of nested object spreads {@link membersOf} follows. */
 const maxDepth = 3;
 const maxCauses = 64;
 
-/** What a package writes is its own bookkeeping, and is left out. O(writes × depth of calls). */
+/** Skips the writes of packages, which are their own bookkeeping. O(writes × depth of calls). */
 export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
   const isUsers = userSpotsOf(log);
   const { spot, slice } = log.rows;
@@ -53,16 +60,17 @@ export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
       for (const row of log.rowsOfSpot(position)) yield* pairsOfThrow(log, row);
 }
 
-/** Those of `end` and of `other`. */
+/** The branch of `end`, and the branch of `other`. */
 type Branches = readonly [Branch, Branch];
 
-/** Undefined unless the calls that have led only to the second write had started before the first. */
+/** Returns undefined unless the branch of the later write started before the earlier write. */
 export function overlapOf(pair: WritePair, [branch, { frames }]: Branches): Overlap | undefined {
   return branch.frames.length > 0 && branch.start < pair.other.row ? { ...pair, branch, rival: frames.at(-1) ?? -1 } : undefined;
 }
 
 /**
- * The call that has started the other one is its rival from then on, unless it only waits for it. Undefined if there is no such call.
+ * Finds an overlap between a call and its *starter*: the caller that started it and continued without awaiting it. Returns undefined if
+ * the writes have no common caller.
  *
  *     const first = buy(3);             `other` is in `buy`
  *     const left = await load();        the branch starts before this line
@@ -77,7 +85,7 @@ export function overlapWithStarter(log: ValueLog, pair: WritePair, [own, others]
   return { ...pair, branch: { frames: [...own.frames, starter], start: others.start, end: log.frames.last[starter] }, rival };
 }
 
-/** Whether the other write has led to the second one, as it does if the starter awaits the call. Their order is then no chance. */
+/** Whether the earlier write caused the later one, as it does if the starter awaits the call. Their order is then fixed. */
 export function hasAwaitedRival({ trace, rows }: ValueLog, { other, end }: Overlap): boolean {
   const pointOf = (row: ValueIndex): Point | null => pointOfTask(trace, rows.task[row], rows.timeNs.at(row));
   const otherBlock = pointOf(other.row)?.block ?? -1;
@@ -86,12 +94,12 @@ export function hasAwaitedRival({ trace, rows }: ValueLog, { other, end }: Overl
   return false;
 }
 
-/** Whether a row belongs to the call that has made the second write. */
+/** Whether a row belongs to the call that made the later write. */
 export function isOwnRow(log: ValueLog, { branch, rival, end }: Overlap, row: ValueIndex): boolean {
   return branch.frames.includes(commonCallOf(log, row, end)) && !ancestorsOf(log, row).includes(rival);
 }
 
-/** The writes of the calls of the same function that have started just before and after the one that has thrown. */
+/** Pairs a `throw` with the writes of the two neighboring calls of the same function, which started just before and just after it. */
 function* pairsOfThrow(log: ValueLog, end: ValueIndex): Generator<WritePair, void> {
   const { rows, frames } = log;
   const start = frames.first[rows.frame[end]];
@@ -106,7 +114,10 @@ function* pairsOfThrow(log: ValueLog, end: ValueIndex): Generator<WritePair, voi
   }
 }
 
-/** Those with a known key that replace a value. `Object.assign` writes each field that it gets, and `push` writes the length. */
+/**
+ * Returns the writes of a row that replace the value of a known key. `Object.assign` writes each field of its sources, and `push` writes
+ * the length.
+ */
 function writesAt(log: ValueLog, row: ValueIndex): readonly Change[] {
   const { role, method } = log.spotOf(row);
   const change = method === '' && (role === 'parameter' || role === 'declaration') ? null : changeAt(log, row);
@@ -116,7 +127,7 @@ function writesAt(log: ValueLog, row: ValueIndex): readonly Change[] {
   return method === 'push' ? [{ ...change, key: '.length', value: log.next[row] }] : [change];
 }
 
-/** By key: the rows of the values that recorded code has given to the fields of an object, up to this row of it. */
+/** Returns the fields of the object in `row`, as recorded code had set them by then. Each key maps to the row of its value. */
 export function membersOf(log: ValueLog, row: ValueIndex, depth = 0): ReadonlyMap<string, ValueIndex> {
   const members = new Map<string, ValueIndex>();
   if (row < 0 || log.shapeOf(row) !== 'object' || depth === maxDepth) return members;

@@ -1,4 +1,7 @@
-// Says which calls may have read a place. Most overlapping writes follow no read of their call, and this spares them the slice.
+// Finds out cheaply whether a call may have read a place. findValueRaces.ts defines the terms of this folder.
+//
+// Most overlapping writes, such as `lastSeen = Date.now()`, follow no read by their call. They can't lose an update, so the search skips
+// their backward slice.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
@@ -10,15 +13,15 @@ import type { ValueLog } from '../../values/valueLog.ts';
 import { isInstance } from '../slice/operands.ts';
 import { isOwnRow, type Overlap } from './overlaps.ts';
 
-/** By call: the first read by it, or by a call that belongs to it. */
+/** Maps each call to the first read by that call or by one of its callees. */
 type FirstReads = Map<FrameIndex, ValueIndex>;
 
-/** The read of a starter is searched for among so many reads before the other call's write. */
+/** How many reads before the other call's write are searched for the read of a starter. */
 const maxRecentReads = 16;
 
 export class Readers {
   readonly #log: ValueLog;
-  /** By owner and key. {@link anyKey} has the uses of a whole object. */
+  /** The reads, indexed by owner and key. The key {@link anyKey} has the uses of a whole object. */
   readonly #rows = new Map<number, ReadonlyMap<string | undefined, readonly ValueIndex[]>>();
   readonly #firstReads = new Map<readonly ValueIndex[], FirstReads>();
   #variables: RowGroups | undefined;
@@ -51,7 +54,7 @@ export class Readers {
     });
   }
 
-  /** Those of its key, and those of its whole object. */
+  /** Returns the reads of the field, and the reads of the whole object that has it. */
   #readsOf({ owner, key }: Place): readonly (readonly ValueIndex[])[] {
     const byKey = entryOf(this.#rows, owner, () => Map.groupBy(this.#usesOf(owner), (row) => this.#keyOf(row, owner)));
     return [byKey.get(key), byKey.get(anyKey)].filter((rows) => rows !== undefined);
@@ -65,7 +68,10 @@ export class Readers {
     return this.#variables.of(owner);
   }
 
-  /** Undefined if the row reads nothing of the owner, or only to update it at once, as `count++` does. */
+  /**
+   * Returns the key that a row reads. It is undefined if the row reads nothing of the owner, or updates it without a wait, as `count++`
+   * does.
+   */
   #keyOf(row: ValueIndex, owner: number): string | undefined {
     const log = this.#log;
     const { use, index } = log.spotOf(row);

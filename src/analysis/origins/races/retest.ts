@@ -3,7 +3,8 @@
 //     const left = await stockOf(id);     has read 1; the other call writes 0
 //     if (left < wanted) return;          was 1 < 1, and would be 0 < 1
 //
-// The new value takes the way of the old one from the read to the test: through copies, fields and formulas. Anything else is unknown.
+// The new value is passed along the path of the old one from the read to the condition, through copies, fields and formulas. Any other
+// step makes the result unknown.
 
 import { evaluateFormula, type Term, termOfToken, textToken, unknownTerm } from '../../../model/facts/formulas.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
@@ -20,7 +21,10 @@ interface Value {
 
 const unknown: Value = { term: unknownTerm, row: -1 };
 
-/** `read`: a node of the slice of a test. False if the values don't prove it. */
+/**
+ * Whether a guard would have had the other result after `write`. `read` is a node in the slice of that guard. Returns false if the values
+ * don't prove it.
+ */
 export function wouldDecideOtherwise(log: ValueLog, read: SliceNode, write: Change): boolean {
   let value = valueAfter(log, read.row, write);
   let last = read.row;
@@ -39,7 +43,7 @@ function valueAfter(log: ValueLog, read: ValueIndex, { kind, value }: Change): V
   return kind === 'delete' ? { term: undefined, row: -1 } : valueAt(log, value);
 }
 
-/** The value of `row` if its `input` has another one. */
+/** Returns the value that `row` would have if `input` had `value`. */
 function replace(log: ValueLog, row: ValueIndex, input: ValueIndex, value: Value): Value {
   const { formula, holder, memberKey, role } = log.spotOf(row);
   if (formula !== '') return { term: reevaluate(log, row, input, value.term), row: -1 };
