@@ -5,6 +5,7 @@ import { UsageError } from '../host/options/usageError.ts';
 import { TraceFormatError } from '../model/errors.ts';
 import { ConsentError } from '../model/schedule/consent.ts';
 import { NotSimulatedError } from '../model/schedule/machine.ts';
+import { forAudience } from '../model/texts/audience.ts';
 import { refusalMessage } from './refusalMessage.ts';
 
 export const exitCodes = {
@@ -33,14 +34,17 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
   TRACER_MISSING: exitCodes.cannotStart,
 };
 
-const advice: Readonly<Partial<Record<HostCode | TraceFormatError['code'], string>>> = {
+const adviceByCode = (): Readonly<Partial<Record<HostCode | TraceFormatError['code'], string>>> => ({
   NODE_NOT_USABLE: '; choose another one with --node PATH',
-  COPY_UNUSABLE: '; use --in-place to run in the folder itself',
+  COPY_UNUSABLE: forAudience({
+    terminal: '; use --in-place to run in the folder itself',
+    editor: '; turn on traceConcurrency.explore.inPlace to run in the folder itself',
+  }),
   NODE_MISSING: '; install Node.js 26 or newer',
   TRACER_MISSING: '; reinstall trace-concurrency',
   TRACE_VERSION_NEWER: '; open it with a newer trace-concurrency',
   TRACE_TOO_MANY_THREADS: '; record fewer workers and processes, or only the end of the run with --keep',
-};
+});
 
 export interface Failure {
   readonly code: number;
@@ -63,9 +67,9 @@ export function failureOf(error: unknown, subcommand: string | null): Failure {
       line: `${name}: ${oneLine(error.message)}; to run it only once, name the class with --instances NAME`,
     };
   if (error instanceof HostError)
-    return { code: hostExitCodes[error.code], line: `${name}: ${oneLine(error.message)}${advice[error.code] ?? ''}` };
+    return { code: hostExitCodes[error.code], line: `${name}: ${oneLine(error.message)}${adviceByCode()[error.code] ?? ''}` };
   if (error instanceof TraceFormatError)
-    return { code: exitCodes.invalidTrace, line: `${name}: ${oneLine(error.message)}${advice[error.code] ?? ''}` };
+    return { code: exitCodes.invalidTrace, line: `${name}: ${oneLine(error.message)}${adviceByCode()[error.code] ?? ''}` };
   throw error;
 }
 

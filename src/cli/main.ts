@@ -6,6 +6,7 @@ import { canBeTraced } from '../host/nodes/nodeVersion.ts';
 import { parseOptions } from '../host/options/parseOptions.ts';
 import { UsageError } from '../host/options/usageError.ts';
 import { restoreV8 } from '../host/system/v8Flags.ts';
+import { editorVariable, setAudience } from '../model/texts/audience.ts';
 import { suggest } from '../model/texts/suggest.ts';
 import { exitCodes, failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
@@ -49,6 +50,8 @@ const subcommands = new Map<string, () => Promise<Subcommand>>([
 export async function main([first, ...rest]: readonly string[], folder: string, saveCode: () => void): Promise<void> {
   // The reader of stderr may close it early. The program's exit code matters more than a complete summary.
   process.stderr.on('error', () => {});
+  if (process.env[editorVariable] !== undefined) setAudience('editor');
+  delete process.env[editorVariable];
   const name = first ?? '';
   const atExit = (): void => {
     restoreV8();

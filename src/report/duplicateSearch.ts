@@ -4,7 +4,7 @@ import type { RefusedConnection } from '../model/schedule/consent.ts';
 import { type DuplicationReport, type RouteVerdict, uncheckedReasons } from '../model/schedule/duplicationReport.ts';
 import { addressOf } from '../model/schedule/servers.ts';
 import { formatCount } from '../text/format.ts';
-import { reword, t } from '../text/translate.ts';
+import { t } from '../text/translate.ts';
 import { describeServers, mayHaveWritten, withResetAdvice } from './outsideServers.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 
@@ -36,7 +36,7 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
     ...Object.entries(uncheckedReasons).map(([code, { text }]) => list(code, t('Not checked. {0}', t(text)))),
     refusalLines(report.refused),
     refusedProgramLines(report.refusedPrograms),
-    [...realServerLines(report), ...doubtLines(report.doubts), ...report.missing.map((text) => ({ text: reword(text) }))],
+    [...realServerLines(report), ...doubtLines(report.doubts), ...report.missing.map((text) => ({ text }))],
     [{ text: t('Requests were repeated, so the results of tests mean nothing in this run.') }],
   ];
 }

@@ -1,12 +1,11 @@
-// The editor's words for advice that names an option of the command line.
+// The editor's sentences for the translated texts that name an option of the command line.
 //
-// Texts are written once, for the command line. In the editor, "Record it with --profile…" becomes "CPU samples show…".
-// test/unit/extension/editorWording.test.ts fails for a text that can reach the editor and has no row here.
+// A text without a translation has both sentences where it is made: see model/texts/audience.ts.
+// test/unit/extension/editorWording.test.ts fails for a text that can reach the editor and has neither.
 
 import { type EditorWording, translatable } from './translate.ts';
 
-/** By the English text, for those that are translated. */
-const texts: EditorWording['texts'] = {
+export const editorWording: EditorWording = {
   'If the nodes are objects in one thread, --instances auto finds them. It runs the program twice.': translatable(
     'If the nodes are objects in one thread, Record More… can find them. That runs the program twice.',
   ),
@@ -38,50 +37,3 @@ const texts: EditorWording['texts'] = {
     'No fault can affect these messages, because a package delivers them: {0}. Select that package in Record More….',
   ),
 };
-
-/** For texts that are put together without translation. The first rows apply first. */
-const phrases: EditorWording['phrases'] = [
-  ['because --deep makes', 'because recording packages makes'],
-  ['use run --variables, or Record More… in the editor', 'select Variables in Record More…'],
-  ['a package or --variables-in', 'a package or the setting traceConcurrency.variablesIn'],
-  ['To read another part, run check or export with --from and --to.', 'The command line can read other parts.'],
-  ['--name-field ', 'The field '],
-  ['--message-fields ', 'The field '],
-  [
-    'For one of a package, add --include. To search for the nodes, use --instances auto.',
-    'In Record More…, select its package, or select Instances as nodes to search for the nodes.',
-  ],
-  [
-    '--instances auto has to start the program twice, so it needs "trace-concurrency run".',
-    'The search for instances has to start the program twice, so it needs Run with Timeline.',
-  ],
-  ['--instances auto saw', 'The search for instances saw'],
-  ['use --instances NAME', 'choose Show Instances as Nodes on it'],
-  ['add --instances with the class', 'choose Show Instances as Nodes on the class'],
-  ['--instances ', 'The choice of instances '],
-  [
-    '--invariants: no node has a state. Name its variables with --node-state',
-    'No node has a state for the invariants. Select its variables in Record More…',
-  ],
-  ['--expect and --node-state name', 'The invariants and the states name'],
-  ['--node-state ', 'The state '],
-  ['try "explore" without --faults', 'search its schedules instead'],
-  ['Try --faults all', 'Leave the choice of faults empty to try the default faults'],
-  ['--expect: ', 'The invariant is not valid: '],
-  ['--with: ', "The fault can't be added: "],
-  ['Give each its own --start', 'Add each program to the cluster as its own command'],
-  ['within the time of --timeout', 'in time'],
-  ['; use --in-place to run in', '; turn on traceConcurrency.explore.inPlace to run in'],
-  ['leave out --continue to start again', 'choose Search Again'],
-  ['add --in-place', 'turn on traceConcurrency.explore.inPlace'],
-  ['to start the server too, use --start', 'run the file that starts the server'],
-  ['If you trust it, add: --invariants ', 'If you trust it, replay it with the command line, and name its invariants: '],
-  ['give --parser', 'give a parser'],
-  ['with --parser', 'with a parser'],
-  ['--parser replaces it', 'another one can replace it'],
-  ['or --parser does', 'or the parser does'],
-  ['use --delimiter', 'import one at a time'],
-  ["--parser '", "the parser '"],
-];
-
-export const editorWording: EditorWording = { texts, phrases };

@@ -1,5 +1,6 @@
 // Translates texts to the display language. As in `vscode.l10n`, the English text is the key.
 
+import { setAudience } from '../model/texts/audience.ts';
 import type { TextValue, TranslatableText } from '../model/texts/translatableText.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 import { setNumberFormat } from './numberFormat.ts';
@@ -7,14 +8,11 @@ import { setNumberFormat } from './numberFormat.ts';
 /** Translations by English text. */
 export type Translations = Readonly<Record<string, string>>;
 
-/** What the editor says instead of advice for the command line. */
-export interface EditorWording {
-  readonly texts: Readonly<Record<string, string>>;
-  readonly phrases: readonly (readonly [commandLine: string, editor: string])[];
-}
+/** The editor's sentence for each English text that names an option of the command line. */
+export type EditorWording = Readonly<Record<string, string>>;
 
 let translations: Translations = {};
-let wording: EditorWording = { texts: {}, phrases: [] };
+let wording: EditorWording = {};
 
 /**
  * Sets the display language for texts and numbers. Texts without a translation stay English. Call it before the first text is
@@ -23,9 +21,10 @@ let wording: EditorWording = { texts: {}, phrases: [] };
  * @param language - a BCP 47 tag
  * @param inEditor - set if the texts are shown in the editor
  */
-export function setLocale(texts: Translations, language: string, inEditor: EditorWording = { texts: {}, phrases: [] }): void {
+export function setLocale(texts: Translations, language: string, inEditor?: EditorWording): void {
   translations = texts;
-  wording = inEditor;
+  wording = inEditor ?? {};
+  setAudience(inEditor === undefined ? 'terminal' : 'editor');
   setNumberFormat(language);
 }
 
@@ -36,13 +35,8 @@ export function translatable<Text extends string>(english: Text): Text {
 
 /** Translates a text and replaces the placeholders `{0}`, `{1}` … */
 export function t(english: string, ...parts: readonly string[]): string {
-  const text = Object.hasOwn(wording.texts, english) ? wording.texts[english]! : english;
+  const text = Object.hasOwn(wording, english) ? wording[english]! : english;
   return (translations[text] ?? text).replaceAll(/\{(\d)\}/g, (placeholder, index) => parts[Number(index)] ?? placeholder);
-}
-
-/** For a message of ours that has no translation, such as a note on missing records. Not for the output of a program. */
-export function reword(message: string): string {
-  return wording.phrases.reduce((text, [commandLine, editor]) => text.replaceAll(commandLine, editor), message);
 }
 
 /** Translates a text and formats its values. */

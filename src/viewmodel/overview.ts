@@ -17,7 +17,7 @@ import { describeExtent, extentOf } from '../report/extent.ts';
 import { describeEnd } from '../report/outcome.ts';
 import { titleOfRun } from '../text/runTitle.ts';
 import { titleOfTests } from '../text/testTitle.ts';
-import { reword, t } from '../text/translate.ts';
+import { t } from '../text/translate.ts';
 import { tallyOf } from './activities/tallyOf.ts';
 import { traitsOf } from './runTraits.ts';
 import { countActivities } from './table/tableSpans.ts';
@@ -86,7 +86,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     stopped: ending === 'stopped' || ending === 'detached',
     ...(replacedThreads > 0 && { replacedThreads }),
     ...(extent !== 'checked' && { whyUnchecked: describeExtent(extent, header) }),
-    gaps: [...(damage === null ? [] : [t('The file is damaged: {0}.', damage)]), ...header.gaps.map(reword)],
+    gaps: [...(damage === null ? [] : [t('The file is damaged: {0}.', damage)]), ...header.gaps],
     ...(header.unmatchedOptions !== undefined && { unmatchedOptions: header.unmatchedOptions }),
   };
 }

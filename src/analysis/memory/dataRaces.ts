@@ -2,6 +2,7 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { isAccess, type MemoryDoubt, maxMemorySteps } from '../../model/kinds/memorySteps.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -17,8 +18,7 @@ import { type MemoryOperation, type ProcessMemory, sharedMemoryOf } from './shar
 
 export type Race = Conflict & { count: number };
 
-const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' | 'size', string>> = {
-  'no variables': 'in the memory that your code shares between threads. To check it, use run --variables, or Record More… in the editor',
+const reasons: Readonly<Record<Exclude<MemoryDoubt, 'no variables'> | 'records' | 'identity' | 'thread' | 'size', string>> = {
   budget: `after the first ${maxMemorySteps / 1000},000 operations on shared memory. Try fewer rounds`,
   WebAssembly: 'because WebAssembly has shared memory, and can order threads without records',
   addon: 'because a native addon was loaded, which can order threads without records',
@@ -68,7 +68,7 @@ export function placeOfSource(trace: Trace, source: number): string | null {
 
 function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string) => void, report: (conflict: Conflict) => void): void {
   const { steps, threads, doubts, ranges, originOf } = memory;
-  if (doubts.has('no variables')) return skip(reasons['no variables']);
+  if (doubts.has('no variables')) return skip(describeMissingVariables());
   if (doubts.has('WebAssembly')) return skip(reasons.WebAssembly);
   if (doubts.has('budget')) skip(reasons.budget);
   const known = withoutGaps(trace, memory);
@@ -77,7 +77,12 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
   const [unprobed, ...others] = new Set([...findUnprobed(trace, steps), ...findUnseenUsers(trace, memory)]);
   if (unprobed !== undefined) {
     const names = threadName(trace, unprobed) + (others.length > 0 ? ` and ${others.length} more` : '');
-    skip(`in the thread ${names}, where no recorded code has used the memory, as with eval: true, a package or --variables-in`);
+    skip(
+      forAudience({
+        terminal: `in the thread ${names}, where no recorded code has used the memory, as with eval: true, a package or --variables-in`,
+        editor: `in the thread ${names}, where no recorded code has used the memory, as with eval: true, a package or the setting traceConcurrency.variablesIn`,
+      }),
+    );
   }
   if (isUniformlyAtomic(steps.filter(isAccess))) return;
   if (!steps.some(({ step }) => step === 'found' || step === 'given')) return;
@@ -133,4 +138,11 @@ function withoutGaps(trace: Trace, { steps, threads }: ProcessMemory): readonly 
   const gapNs = threads.reduce((first, thread) => Math.min(first, recordedGaps(trace, thread)[0]?.fromNs ?? Infinity), Infinity);
   const end = steps.findIndex(({ ticket, timeNs }, at) => ticket !== at + 1 || timeNs > gapNs);
   return end < 0 ? steps : steps.slice(0, end);
+}
+
+function describeMissingVariables(): string {
+  return forAudience({
+    terminal: 'in the memory that your code shares between threads. To check it, use run --variables, or Record More… in the editor',
+    editor: 'in the memory that your code shares between threads. To check it, select Variables in Record More…',
+  });
 }

@@ -13,6 +13,7 @@ import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
 import type { Installation } from '../installation.ts';
@@ -60,7 +61,12 @@ function judge(path: string, run: ScheduledRun | null, command: ScheduledCommand
   if (routes.length === 0 && run !== null && command.refused.length === 0) {
     const problem = `expected the command to start an HTTP server in Node.js that gets a request through a socket, which app.inject() does not use, but it ended (${run.ended}) without one`;
     const hasFailedInCopy = run.ended !== 0 && !request.isInPlace;
-    const advice = hasFailedInCopy ? 'if it needs files outside this folder, add --in-place' : 'to start the server too, use --start';
+    const inPlace = forAudience({
+      terminal: 'if it needs files outside this folder, add --in-place',
+      editor: 'if it needs files outside this folder, turn on traceConcurrency.explore.inPlace',
+    });
+    const startServer = forAudience({ terminal: 'to start the server too, use --start', editor: 'run the file that starts the server' });
+    const advice = hasFailedInCopy ? inPlace : startServer;
     throw new HostError('INPUT_MISSING', `${problem}; ${advice}`);
   }
 

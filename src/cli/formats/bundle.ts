@@ -23,3 +23,4 @@ export function* exportOtlp(trace: Trace, range: TimeRange): Generator<string, b
   }
   return hasEvents;
 }
+export { setAudience } from '../../model/texts/audience.ts';

@@ -1,9 +1,14 @@
 // Says why kinds of faults can't hit a program, and what the user can do about that.
 
 import { type FaultKind, fatalFaults } from '../../model/kinds/faultKinds.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import type { ClusterRun } from './simulation.ts';
 
-const addInstances = 'add --instances with the class or the function of a node';
+const addInstances = (): string =>
+  forAudience({
+    terminal: 'add --instances with the class or the function of a node',
+    editor: 'choose Show Instances as Nodes on the class or the function of a node',
+  });
 
 /** One line for each reason, such as `reset, split: …`. There are none unless nodes share a thread. */
 export function explainUnusedKinds(kinds: readonly FaultKind[], run: ClusterRun): readonly string[] {
@@ -18,15 +23,19 @@ export function explainRefusal(kinds: readonly FaultKind[], run: ClusterRun): st
   const reasons = explainUnusedKinds(kinds, run);
   if (reasons.length > 0) return reasons.join('; ');
   const isSilent = run.nodes.length === 1 && ![...run.events.keys()].some((event) => event.startsWith('send '));
-  const advice = `It is one thread that sends no message; try "explore" without --faults. If its nodes are objects, ${addInstances}`;
-  return `${kinds.join(', ')}. ${isSilent ? advice : 'Try --faults all'}`;
+  const advice = forAudience({
+    terminal: `It is one thread that sends no message; try "explore" without --faults. If its nodes are objects, ${addInstances()}`,
+    editor: `It is one thread that sends no message; search its schedules instead. If its nodes are objects, ${addInstances()}`,
+  });
+  const tryAll = forAudience({ terminal: 'Try --faults all', editor: 'Leave the choice of faults empty to try the default faults' });
+  return `${kinds.join(', ')}. ${isSilent ? advice : tryAll}`;
 }
 
 function reasonFor(kind: FaultKind, { nodes, events }: ClusterRun): string {
   const transports = new Set([...events.values()].flatMap((each) => [...each.transports]));
   const hasInstances = nodes.some(({ actor, host }) => actor !== host);
   if (fatalFaults.includes(kind)) return 'a node needs a process of its own for that';
-  if ((kind === 'pause' || kind === 'partition') && !hasInstances) return `the servers share a thread; ${addInstances}`;
+  if ((kind === 'pause' || kind === 'partition') && !hasInstances) return `the servers share a thread; ${addInstances()}`;
   if (transports.size === 0) return 'no message can be held, and a direct call is never interrupted';
   if (kind === 'partition') return 'there is only one node';
   if (kind === 'lose' && transports.has('inner'))

@@ -8,8 +8,8 @@ import { type CommandLineProcess, startCommandLine } from '../../host/system/com
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ConsentQuestion, ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { editorVariable } from '../../model/texts/audience.ts';
 import { formatCount } from '../../text/format.ts';
-import { reword } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { plainText } from '../plainText.ts';
 import type { Program } from '../program.ts';
@@ -148,7 +148,7 @@ export function launchCommand(
     ...(isInPlace ? ['--in-place'] : []),
     ...rest,
   ];
-  const started = startCommandLine(node, args, program.cwd, environment, 'pipe');
+  const started = startCommandLine(node, args, program.cwd, { ...environment, [editorVariable]: '1' }, 'pipe');
   started.child.stdin!.on('error', () => undefined);
   // With --duplicate, the lines come from the program.
   const asksUser = rest[0] === '--ask';
@@ -166,7 +166,7 @@ export function launchCommand(
   });
   const error = once(started.child, 'close').then(
     ([code, signal]) =>
-      new Error(plainText(reword(said.trim().replace(/^trace-concurrency: /, ''))) || `${subcommand} ended with ${signal ?? code}`),
+      new Error(plainText(said.trim().replace(/^trace-concurrency: /, '')) || `${subcommand} ended with ${signal ?? code}`),
     (failure: Error) => failure,
   );
   return { ...started, error, isDeclined: () => isDeclined };

@@ -3,7 +3,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { ExplorationReport } from '../../model/schedule/report.ts';
 import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
-import { reword, t } from '../../text/translate.ts';
+import { t } from '../../text/translate.ts';
 
 export interface Link {
   readonly label: string;
@@ -78,7 +78,7 @@ function paragraphAsHtml(paragraph: Paragraph, itemOf: (line: Line) => string): 
 function editorTextOf({ kind, text, editorText, parts }: Line): string {
   if (parts !== undefined) return parts.ending;
   const quotesProgram = kind === 'error' || kind === 'outcome';
-  return quotesProgram ? text : reword(editorText ?? text);
+  return quotesProgram ? text : (editorText ?? text);
 }
 
 /** The style shows its first lines, and the tooltip the rest. */

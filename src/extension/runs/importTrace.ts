@@ -4,7 +4,6 @@ import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import * as vscode from 'vscode';
 import { createFolders } from '../../host/files/createFolders.ts';
-import { reword } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
 import { runCommandLine } from '../runCommandLine.ts';
@@ -43,9 +42,7 @@ async function offerParser(file: vscode.Uri, context: vscode.ExtensionContext, e
     ? vscode.window.showInformationMessage(vscode.l10n.t('The layout of the lines in this log was guessed.'), change)
     : // An error quotes the file, and a notification would turn its Markdown into links to commands.
       vscode.window.showErrorMessage(
-        reword(error)
-          .replace(/^trace-concurrency: import: | \(see "[^"]*"\)$/g, '')
-          .replaceAll('](', '] ('),
+        error.replace(/^trace-concurrency: import: | \(see "[^"]*"\)$/g, '').replaceAll('](', '] ('),
         ...actions,
       ));
   if (answer !== change) return;

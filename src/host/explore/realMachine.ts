@@ -15,6 +15,7 @@ import {
   type RealCommand,
   type RealEnding,
 } from '../../model/schedule/machine.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import { wordsOf } from '../../model/texts/copyNames.ts';
 import { describeSystemError } from '../errors.ts';
 import type { CommandLine } from '../launch/startProgram.ts';
@@ -177,7 +178,15 @@ export class RealMachine implements Machine {
     const { key, threadId, realPid } = thread.hello;
     const command = this.#commands.get(key)!;
     const isSecond = threadId === 0 && (command.main?.isOpen === true || (this.#setup.checksProcesses && command.hasOthersThan(realPid)));
-    if (isSecond) this.#giveUp(new NotSimulatedError(`${command.name} starts several programs at once. Give each its own --start`));
+    if (isSecond)
+      this.#giveUp(
+        new NotSimulatedError(
+          forAudience({
+            terminal: `${command.name} starts several programs at once. Give each its own --start`,
+            editor: `${command.name} starts several programs at once. Add each program to the cluster as its own command`,
+          }),
+        ),
+      );
     else command.greet(thread);
   }
 
@@ -225,7 +234,12 @@ class Command implements RealCommand {
     this.#greetings.delete(threadId);
     if (next !== null) return next;
     const what = threadId === 0 ? this.name : `a worker of ${this.name}`;
-    throw new NotSimulatedError(`${what} has neither ended nor run a file of this project within the time of --timeout`);
+    throw new NotSimulatedError(
+      forAudience({
+        terminal: `${what} has neither ended nor run a file of this project within the time of --timeout`,
+        editor: `${what} has neither ended nor run a file of this project in time`,
+      }),
+    );
   }
 
   readOutput(): ReturnType<RealCommand['readOutput']> {

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
 import { writePrivateFile } from '../files/atomicFile.ts';
 import { commandLine } from '../launch/startProgram.ts';
@@ -82,7 +83,13 @@ export function saveSearch(path: string, identity: SearchIdentity, state: unknow
 /** Returns the state that {@link saveSearch} has got. @throws HostError INPUT_MISSING */
 export function readSearchState(path: string, identity: SearchIdentity): unknown {
   const refuse = (reason: string): HostError =>
-    new HostError('INPUT_MISSING', `${path}: the search can't continue, because ${reason}; leave out --continue to start again`);
+    new HostError(
+      'INPUT_MISSING',
+      forAudience({
+        terminal: `${path}: the search can't continue, because ${reason}; leave out --continue to start again`,
+        editor: `${path}: the search can't continue, because ${reason}; choose Search Again`,
+      }),
+    );
   let text: string;
   try {
     text = readFileSync(path, 'utf8');

@@ -1,6 +1,7 @@
 // Tells the format of another tool's file from its content, and names the JSON formats that can't be imported.
 
 import type { FileFormat } from '../../model/stored/imported.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import { ImportError, quote } from './importError.ts';
 import { firstFields } from './jsonObjects.ts';
 
@@ -47,6 +48,8 @@ export function detectFormat(text: string): FileFormat {
 export function refuseUnknownJson(text: string): ImportError | undefined {
   if (/^\s*(?:\[\s*\]|\{\s*\})\s*$/.test(text)) return new ImportError('', expected, 'empty JSON');
   if (!/^\s*(?:\[\s*){0,2}\{\s*"/.test(text)) return undefined;
-  const advice = /\}\n\{/.test(text) ? 'if its lines have vector clocks, give --parser' : '';
+  const advice = /\}\n\{/.test(text)
+    ? forAudience({ terminal: 'if its lines have vector clocks, give --parser', editor: 'if its lines have vector clocks, give a parser' })
+    : '';
   return new ImportError('', expected, `JSON with the fields ${quote(firstFields(text))}`, advice);
 }

@@ -2,6 +2,7 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import type { RecordedThread } from '../../model/stored/recordedRun.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import { checkCount, ImportError, importLimits, leftOut, lineAt, quote } from './importError.ts';
 import { ShivizEvents } from './shivizEvents.ts';
 import { orderEvents, type ShivizOrder } from './shivizOrder.ts';
@@ -27,7 +28,12 @@ export function readShiviz(text: string, runId: string, options: ShivizOptions):
       : 'lines that match the parser';
     const first = /\S.*/.exec(text.slice(syntax.start));
     const place = first === null ? '' : lineAt(text, syntax.start + first.index);
-    throw new ImportError(place, expected, quote(first?.[0]), 'describe the lines of a log with --parser');
+    throw new ImportError(
+      place,
+      expected,
+      quote(first?.[0]),
+      forAudience({ terminal: 'describe the lines of a log with --parser', editor: 'describe the lines of a log with a parser' }),
+    );
   }
   const threads: RecordedThread[] = [];
   let [startNs, events] = [0, 0];
@@ -53,7 +59,14 @@ function notesOf(text: string, { isGuessed, parser }: ShivizSyntax, executions: 
   const count = skipped.reduce((sum, each) => sum + each.count, 0);
   return [
     'The log gives an order and no durations. Each event is shown as 1 ms.',
-    ...(isGuessed ? [`The parser was guessed, and --parser replaces it: ${parser.source}`] : []),
+    ...(isGuessed
+      ? [
+          forAudience({
+            terminal: `The parser was guessed, and --parser replaces it: ${parser.source}`,
+            editor: `The parser was guessed, and another one can replace it: ${parser.source}`,
+          }),
+        ]
+      : []),
     ...leftOut(count, 'line', `that the parser does not match, first ${lineAt(text, skipped[0]?.offset ?? 0)}`),
   ];
 }

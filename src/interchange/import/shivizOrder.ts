@@ -1,5 +1,6 @@
 // Derives the messages of an execution from its vector clocks, and checks the clocks by the rules of ShiViz.
 
+import { forAudience } from '../../model/texts/audience.ts';
 import { ImportError, quote } from './importError.ts';
 import type { ShivizEvents } from './shivizEvents.ts';
 
@@ -71,8 +72,15 @@ function sortByHost(events: ShivizEvents): readonly Int32Array[] {
     const wrong = list.findIndex((event, at) => own[event] !== at + 1);
     if (wrong < 0) return Int32Array.from(list);
     const found = own[list[wrong]];
-    const advice =
-      found > wrong ? 'a line is missing, or --parser does not match it' : 'if the log has several executions, use --delimiter';
+    const missingLine = forAudience({
+      terminal: 'a line is missing, or --parser does not match it',
+      editor: 'a line is missing, or the parser does not match it',
+    });
+    const severalRuns = forAudience({
+      terminal: 'if the log has several executions, use --delimiter',
+      editor: 'if the log has several executions, import one at a time',
+    });
+    const advice = found > wrong ? missingLine : severalRuns;
     throw new ImportError(events.placeOf(list[wrong]), `event ${wrong + 1} of ${quote(hostNames[index])}`, `event ${found}`, advice);
   });
 }

@@ -1,5 +1,6 @@
 // Finds the regular expressions that read a ShiViz log: those of the user, those in its first two lines, or a guess.
 
+import { forAudience } from '../../model/texts/audience.ts';
 import { ImportError, quote } from './importError.ts';
 
 export interface ShivizOptions {
@@ -73,6 +74,9 @@ function guessParser(text: string): string {
   if (first === 0 || isGoVector) return guesses.clockFirst;
   if (endsWithClock) return guesses.textFirst;
   // A title before the first clock looks like its text, and so does a cut-off end after the last one.
-  const advice = `if texts follow their clocks, use --parser '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'; if they precede them, --parser '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'`;
+  const advice = forAudience({
+    terminal: `if texts follow their clocks, use --parser '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'; if they precede them, --parser '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'`,
+    editor: `if texts follow their clocks, use the parser '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'; if they precede them, the parser '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'`,
+  });
   throw new ImportError('', 'a clock in the first or in the last line', `${quote(lines[0])} and other text at the end`, advice);
 }

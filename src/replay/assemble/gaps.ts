@@ -2,6 +2,7 @@
 
 import type { ExpiredThreads, RunManifest } from '../../model/contract/launch.ts';
 import { describeOrigin } from '../../model/stored/imported.ts';
+import { forAudience } from '../../model/texts/audience.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import type { UntracedProcess } from '../processes/untracedProcesses.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
@@ -15,9 +16,11 @@ const maxNotes = 20;
 /** Maximum number of sentences. A longer list is not readable. */
 const maxGaps = 1000;
 
-const cutText =
-  'Only a part of the trace was read, because it has far more tasks, spans or lanes than is usual for its size. ' +
-  'To read another part, run check or export with --from and --to.';
+const cutText = 'Only a part of the trace was read, because it has far more tasks, spans or lanes than is usual for its size.';
+const otherParts = {
+  terminal: 'To read another part, run check or export with --from and --to.',
+  editor: 'The command line can read other parts.',
+};
 
 export interface Losses {
   readonly lost: number;
@@ -99,7 +102,7 @@ export function describeGaps(
 ): readonly string[] {
   const gaps: string[] = manifest.imported === undefined ? [] : [...describeOrigin(manifest.imported)];
   gaps.push(...(manifest.pullProblems ?? []).map((problem) => `In the store: ${problem}.`));
-  if (isCut) gaps.push(cutText);
+  if (isCut) gaps.push(`${cutText} ${forAudience(otherParts)}`);
   for (const why of headless)
     if (why !== tooManyRows) gaps.push(`A segment was skipped because its first record could not be read: ${why}.`);
   for (const [thread, { replay, header, cutBytes, damage }] of threads.entries()) {

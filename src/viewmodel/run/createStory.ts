@@ -28,7 +28,7 @@ import { uncaughtError } from '../../report/outcome.ts';
 import { countAbsent } from '../../report/recurrence.ts';
 import { describeLoadTest, describeWorkload } from '../../report/workload.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
-import { reword, t, translateText } from '../../text/translate.ts';
+import { t, translateText } from '../../text/translate.ts';
 import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { ActionSteps } from './actionSteps.ts';
@@ -119,7 +119,7 @@ export function* createStory(
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
     noFindings: failure ?? describeLongestWait(trace) ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
-    missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing).map(reword),
+    missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing),
     isAllClear: failure === null && isWhole(trace),
     ...(trace.values && { hasValues: true as const }),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,

@@ -217,6 +217,6 @@ it('a state that is an object in one instance is not called unknown in all', asy
     new Lamp(1, 'on'); new Lamp(2, { blinking: true });`;
   const { trace } = await recordSource(source, ['--instances', 'Lamp', '--node-state', 'mode']);
   expect(loadTrace(trace).trace.header.gaps).toContainEqual(
-    expect.stringContaining('--node-state mode is unknown in some instances, because'),
+    expect.stringContaining('The state mode is unknown in some instances, because'),
   );
 });

@@ -4,8 +4,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from '@babel/parser';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { explainRefusal } from '../../../src/explore/cluster/unusedKinds.ts';
 import { editorWording } from '../../../src/text/editorWording.ts';
-import { reword, setLocale, t } from '../../../src/text/translate.ts';
+import { setLocale, t } from '../../../src/text/translate.ts';
 
 const root = join(import.meta.dirname, '../../..');
 /** The code that runs in the editor, and the code of the command line whose errors and reports the editor shows. */
@@ -25,7 +26,7 @@ const exceptions = {
       'src/cli/explore/explorationText.ts',
       'src/report/valueTexts.ts',
     ],
-    ...['{} --finding 1', 'leave out --continue'],
+    ...['{} --finding 1'],
     ...['with --node PATH', 'with --keep', 'with --no-timeline', 'name the class with --instances', '{} --help'],
     ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
   ],
@@ -47,12 +48,12 @@ const exceptions = {
   'the user or an agent writes that option': ['src/extension/debug/launchOptions.ts', 'src/protocol/agentTools.ts'],
 };
 
-/** The texts of a file with several words. `{}` stands for a value. The `help` of a rule is its page of the manual. */
+/** The texts of a file with several words. `{}` stands for a value. The `help` of a rule is its page of the manual, and a `terminal` sentence has an `editor` beside it. */
 function textsIn(file: string): readonly string[] {
   const source = readFileSync(join(root, file), 'utf8');
   const texts: string[] = [];
   const visit = (node): void => {
-    if (typeof node !== 'object' || node === null || node.key?.name === 'help') return;
+    if (typeof node !== 'object' || node === null || ['help', 'terminal'].includes(node.key?.name)) return;
     if (node.type === 'StringLiteral') texts.push(node.value);
     if (node.type === 'TemplateLiteral') texts.push(node.quasis.map(({ value }) => value.cooked).join('{}'));
     Object.values(node).forEach(visit);
@@ -72,34 +73,23 @@ const isAbout = ({ file, text }: (typeof withOptions)[number], entry: string): b
 beforeAll(() => setLocale({}, 'en', editorWording));
 afterAll(() => setLocale({}, 'en'));
 
-it('rewords each text that names an option, unless the editor never shows it', () => {
+it('has a sentence for each text that names an option, unless the editor never shows it', () => {
   const shown = withOptions.filter(
     (each) =>
       !Object.values(exceptions)
         .flat()
         .some((entry) => isAbout(each, entry)),
   );
-  expect(shown.length).toBeGreaterThan(20);
-  expect(shown.filter(({ text }) => option.test(reword(t(text))))).toEqual([]);
+  expect(shown.length).toBeGreaterThanOrEqual(Object.keys(editorWording).length);
+  expect(shown.filter(({ text }) => option.test(t(text)))).toEqual([]);
 });
 
-it('rewords a translated text as a whole, because a phrase would not match its translations', () => {
-  const translated = Object.keys(JSON.parse(readFileSync(join(root, 'l10n/bundle.l10n.es.json'), 'utf8')));
-  const shown = withOptions.filter(
-    (each) =>
-      !Object.values(exceptions)
-        .flat()
-        .some((entry) => isAbout(each, entry)),
-  );
-  expect(shown.filter(({ text }) => translated.includes(text) && option.test(t(text)))).toEqual([]);
+it('makes the sentences of the editor where a text is put together', () => {
+  expect(explainRefusal(['partition'], { nodes: [], events: new Map() })).toMatch(/^partition\. Leave the choice of faults empty/);
 });
 
 it('has no row and no exception for a text that is gone', () => {
-  const entries = [
-    ...Object.keys(editorWording.texts),
-    ...editorWording.phrases.map(([phrase]) => phrase),
-    ...Object.values(exceptions).flat(),
-  ];
+  const entries = [...Object.keys(editorWording), ...Object.values(exceptions).flat()];
   expect(entries.filter((entry) => !withOptions.some((each) => isAbout(each, entry)))).toEqual([]);
 });
 

@@ -85,10 +85,10 @@ it('takes neither the class of a peer nor the name of an id for a value', () => 
 });
 
 it.each([
-  ['add --instances N.', 'class N { role = 1; f() { this.role = 2 } } new N(); new N()'],
-  ['add --instances R.', 'class R { constructor() { this.state = { role: 1 } } f(s) { this.state = s } } new R(); new R()'],
-  ['add --instances make.', 'const make = () => { let role = 1; return () => role++ }; make(); make()'],
-  ['--node-state A.role or --node-state b.role.', 'class A { f() { this.role = 1 } } const b = {}; new A().f(); b.role = 2'],
+  ['add --instances N,', 'class N { role = 1; f() { this.role = 2 } } new N(); new N()'],
+  ['add --instances R,', 'class R { constructor() { this.state = { role: 1 } } f(s) { this.state = s } } new R(); new R()'],
+  ['add --instances make,', 'const make = () => { let role = 1; return () => role++ }; make(); make()'],
+  ['Name it as A.role or b.role.', 'class A { f() { this.role = 1 } } const b = {}; new A().f(); b.role = 2'],
   ['Annotations', 'for (const each of [{}, {}]) ((n) => { n.role = 1 })(each)'],
 ])('advises "%s" for several holders', (advice, source) => {
   expect(statesOf(source, 'role', true)).toContain(advice);
@@ -109,7 +109,7 @@ it.each([
 
 it('advises a field of a plain object, and that advice works', () => {
   const source = "let job = { owner: 'x', type: 'a' }; job = { owner: 'x', type: 'b' }";
-  expect(statesOf(source, 'job', true)).toContain('--node-state job.FIELD.');
+  expect(statesOf(source, 'job', true)).toContain('as in job.FIELD.');
   expect(statesOf(source, 'job.type')).toBe('a b');
 });
 
@@ -135,7 +135,7 @@ it.each(copies)('follows %s through a parameter, but no peer or message beside i
   const others = ['promote({ ...defaults })', 'const peer = create(); promote(peer)', '(() => { const m = { ...me }; m.role = 1 })()'];
   for (const other of others) {
     const states = statesOf(`${withCopy(copy)} ${other}; console.assert(me.role)`, 'role', true);
-    expect(states).toMatch(/^--node-state role is unknown.*--node-state me\.role.* \?$/);
+    expect(states).toMatch(/^The state role is unknown.*Name it as .*me\.role.* \?$/);
     expect(states).not.toContain('defaults');
   }
 });

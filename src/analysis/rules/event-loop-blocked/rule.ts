@@ -2,6 +2,7 @@
 
 import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
 import { isSimulated } from '../../../model/stored/machine.ts';
+import { forAudience } from '../../../model/texts/audience.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
@@ -61,7 +62,13 @@ export const eventLoopBlocked: Rule = {
 function stallsOfProgram(trace: Trace): readonly StallGroup[] {
   const stalls = findStalls(trace);
   if (!trace.header.isDeep || stalls.length === 0) return stalls;
-  noteUnchecked(trace, 'Stalls of the event loop were not checked, because --deep makes code much slower. A plain run checks them.');
+  noteUnchecked(
+    trace,
+    forAudience({
+      terminal: 'Stalls of the event loop were not checked, because --deep makes code much slower. A plain run checks them.',
+      editor: 'Stalls of the event loop were not checked, because recording packages makes code much slower. A plain run checks them.',
+    }),
+  );
   return [];
 }
 

@@ -21,6 +21,7 @@ import type { RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { ExplorationReport, ExplorationVerdict, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
+import { forAudience } from '../../../model/texts/audience.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { makeTemporaryFolder, removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translateText } from '../../../text/translate.ts';
@@ -137,10 +138,19 @@ async function checkBaseline(baseline: ClusterRun, session: Session, rules: RunR
   if (failure !== null && failure.isFinal !== true) return;
   for (const field of request.checks.expectations.flatMap((text) => parseExpectation(text)!.fields)) {
     const [unread] = unreadFields({ fields: [field] }, values);
-    if (unread !== undefined) throw new UnreadFieldError(`--expect: ${translateText(unread)}`, field);
+    if (unread !== undefined)
+      throw new UnreadFieldError(
+        forAudience({ terminal: `--expect: ${translateText(unread)}`, editor: `The invariant is not valid: ${translateText(unread)}` }),
+        field,
+      );
   }
   if (invariants.length > 0 && values.size === 0)
-    throw new NotSimulatedError('--invariants: no node has a state. Name its variables with --node-state');
+    throw new NotSimulatedError(
+      forAudience({
+        terminal: '--invariants: no node has a state. Name its variables with --node-state',
+        editor: 'No node has a state for the invariants. Select its variables in Record More…',
+      }),
+    );
 }
 
 async function requireTestsIn({ plan }: ClusterRun, session: Session, rules: RunRules): Promise<void> {

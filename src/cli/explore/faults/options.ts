@@ -11,6 +11,7 @@ import { UsageError } from '../../../host/options/usageError.ts';
 import { type ChosenFields, canChoose } from '../../../model/contract/chosenFields.ts';
 import { type FailureKind, type FaultKind, failureKinds, faultKinds } from '../../../model/kinds/faultKinds.ts';
 import { defaultDurationMs, type RunRules } from '../../../model/schedule/faults.ts';
+import { forAudience } from '../../../model/texts/audience.ts';
 import { suggest } from '../../../model/texts/suggest.ts';
 import { isAuto } from '../../../model/trace/survey.ts';
 import { invariantsOption } from '../../arguments/invariantsOption.ts';
@@ -83,7 +84,13 @@ export function readChecks(parsed: ParsedOptions): Checks {
   };
   for (const text of checks.expectations) expectationOf(text, parseTypedExpectation);
   const { stateFields = [] } = followingExpected(checks, new Set()).fields;
-  if (!canChoose('stateFields', stateFields)) throw new UsageError('--expect and --node-state name too many variables');
+  if (!canChoose('stateFields', stateFields))
+    throw new UsageError(
+      forAudience({
+        terminal: '--expect and --node-state name too many variables',
+        editor: 'The invariants and the states name too many variables',
+      }),
+    );
   return checks;
 }
 
@@ -123,7 +130,10 @@ function expectationOf(text: string, parse: typeof parseExpectation = parseExpec
   const expectation = parse(text);
   if (expectation !== null) return expectation;
   throw new UsageError(
-    `--expect: expected a form such as ${expectationForms.map((form) => `"${form}"`).join(', ')}, found ${JSON.stringify(text)}. Put a value with spaces or other signs in quotes`,
+    forAudience({
+      terminal: `--expect: expected a form such as ${expectationForms.map((form) => `"${form}"`).join(', ')}, found ${JSON.stringify(text)}. Put a value with spaces or other signs in quotes`,
+      editor: `The invariant is not valid: expected a form such as ${expectationForms.map((form) => `"${form}"`).join(', ')}, found ${JSON.stringify(text)}. Put a value with spaces or other signs in quotes`,
+    }),
   );
 }
 

@@ -16,6 +16,7 @@ import { attempt } from '../../../model/attempt.ts';
 import type { Fault, RunRules } from '../../../model/schedule/faults.ts';
 import type { ReplayReport } from '../../../model/schedule/report.ts';
 import { type ClusterScheduleFile, problemOfFault } from '../../../model/schedule/scheduleFile.ts';
+import { forAudience } from '../../../model/texts/audience.ts';
 import { storyLines } from '../../../report/faultSearch.ts';
 import { doubtLines } from '../../../report/reportLines.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -111,7 +112,10 @@ function trustedInvariants(file: ClusterScheduleFile): string | null {
   if (file.invariants === null) return null;
   if (findExploredCommand(file) !== null) return resolve(file.cwd, file.invariants);
   throw new UsageError(
-    `expected the invariants, because this file is from another machine. If you trust it, add: --invariants ${printable(file.invariants)}`,
+    forAudience({
+      terminal: `expected the invariants, because this file is from another machine. If you trust it, add: --invariants ${printable(file.invariants)}`,
+      editor: `expected the invariants, because this file is from another machine. If you trust it, replay it with the command line, and name its invariants: ${printable(file.invariants)}`,
+    }),
   );
 }
 
@@ -123,7 +127,10 @@ function readAddedFaults({ lists }: ParsedOptions): readonly Fault[] {
   const given = (lists?.get('with') ?? []).map((text) => {
     const fault: unknown = attempt(() => JSON.parse(text));
     const problem = fault === undefined ? `expected JSON, found ${text.slice(0, 40)}` : problemOfFault(fault);
-    if (problem !== null) throw new UsageError(`--with: ${printable(problem)}`);
+    if (problem !== null)
+      throw new UsageError(
+        forAudience({ terminal: `--with: ${printable(problem)}`, editor: `The fault can't be added: ${printable(problem)}` }),
+      );
     return fault as Fault;
   });
   return [...without, ...given];

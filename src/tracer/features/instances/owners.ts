@@ -66,7 +66,7 @@ export class Owners {
   create(className: string): Instance {
     if (++this.#total === maxInstances + 1)
       this.#recorder.note(
-        `--instances follows up to ${maxInstances} instances in a thread. The further ones of ${className} have no rows, and their ` +
+        `A thread has rows for up to ${maxInstances} instances. The further ones of ${className} have no rows, and their ` +
           'messages have an unknown sender. Run a smaller cluster, or name a class with fewer instances.',
       );
     if (this.#total > maxInstances) return unknownNode;

@@ -120,15 +120,15 @@ export function describeSeveral(field: Followed, rival: Origin | undefined, isIn
   const isPresumed = field.rank === ranks.alias;
   const one = (isPresumed ? originOf(field, holderOf(field)) : undefined) ?? origin ?? candidates[0];
   const other = rival ?? (isPresumed ? findRival(field, holderOf(field)) : candidates[origin ? 0 : 1]);
-  const problem = `--node-state ${values.option} is unknown, because ${isInstance ? 'an instance' : 'a thread'} has several of them.`;
+  const problem = `The state ${values.option} is unknown, because ${isInstance ? 'an instance' : 'a thread'} has several of them.`;
   if (!isInstance && one?.maker && one.maker === other?.maker && (one.owner === other.owner || !one.owner || !other.owner))
-    return `${problem} If each ${one.maker} is a node, add --instances ${one.maker}.`;
+    return `${problem} If each ${one.maker} is a node, add --instances ${one.maker}, or choose Show Instances as Nodes in the editor.`;
   const owners =
     one?.owner === other?.owner || values.option !== name
       ? []
       : [one?.owner, other?.owner].filter((owner) => owner && !isOnlyTemplate(field, owner));
   if (owners.length === 0) return `${problem} Annotations can publish the state of each node.`;
-  return `${problem} Choose one with ${owners.map((owner) => `--node-state ${owner}.${name}`).join(' or ')}.`;
+  return `${problem} Name it as ${owners.map((owner) => `${owner}.${name}`).join(' or ')}.`;
 }
 
 /** Without a kept copy, a template may be the node, and its copies messages. */

@@ -55,7 +55,7 @@ export class StateValues {
   /** What to follow instead of a plain object; empty for any other value. It names no key, because keys may be data. */
   adviseField(value: unknown): string {
     if (!isObject(value) || isProxy(value) || classNameOf(value) !== 'Object') return '';
-    return `--node-state ${this.option} is unknown, because it is an object. Choose one of its fields with --node-state ${this.field}.FIELD.`;
+    return `The state ${this.option} is unknown, because it is an object. Name one of its fields, as in ${this.field}.FIELD.`;
   }
 
   /** Two peers or two ballots have the same class, and an invariant must not take them for equal. */
