@@ -44,7 +44,7 @@ jobs:
       - run: npm test
       # On Linux, the job `integration` runs them.
       - if: runner.os != 'Linux'
-        run: node scripts/test.mjs integration/variants
+        run: node scripts/test.mjs e2e vscode ui integration/variants
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -23,11 +23,12 @@ import { filesWithVariants, onlyVariants, withoutVariants } from './variants.mjs
  */
 const tiers = {
   test: [
-    [{ name: 'node', folders: ['architecture', 'unit', 'e2e', 'extension'], workers: 2, needs: [] }],
-    [{ name: 'browser', folders: ['vscode', 'ui'], workers: 1, needs: ['chromium'] }],
+    [{ name: 'node', folders: ['architecture', 'unit', 'extension'], workers: 2, needs: [] }],
+    [{ name: 'smoke', workers: 1, needs: ['chromium'] }],
   ],
   integration: [
     [
+      { name: 'e2e', workers: 2, needs: [] },
       { name: 'integration/templates', workers: 1, needs: ['redis'] },
       {
         name: 'integration/packages',
@@ -39,6 +40,7 @@ const tiers = {
       { name: 'integration/programs', workers: 3, needs: [] },
     ],
     [
+      { name: 'browser', folders: ['vscode', 'ui'], workers: 1, needs: ['chromium'] },
       { name: 'integration/journey', workers: 1, needs: ['vscode', 'chromium', 'runners'] },
       { name: 'integration/editor', workers: 1, needs: ['vscode', 'chromium'] },
       { name: 'integration/pages', workers: 1, needs: ['chromium'] },
@@ -50,6 +52,9 @@ export const allSuites = Object.values(tiers).flat(2);
 
 /** @type {(suite: Suite) => string[]} */
 export const foldersOf = (suite) => suite.folders ?? [suite.name];
+
+/** The folders whose tests need no software of others but a browser. Other platforms and versions of Node.js run them all. */
+export const ownFolders = allSuites.flatMap(foldersOf).filter((folder) => !folder.startsWith('integration/'));
 
 /** Whether one of two paths below test/ leads to the other. The last part of `path` can be the start of a name. @type {(suite: string, path: string) => boolean} */
 function overlaps(suite, path) {
@@ -65,8 +70,8 @@ function variantsOf(suite) {
 }
 
 /**
- * Returns the rows of the suites that these paths below test/ select, each with its part of the paths. No path selects the tier `test`.
- * A path selects whole files, with their variants. Throws an Error for a path outside of all suites.
+ * Returns the rows of the suites that these paths below test/ select, each with its part of the paths. No path selects the tier `test`,
+ * and `integration` selects the other tier. Any other path selects whole files, with their variants. Throws an Error for a path outside of all suites.
  * @type {(requested: string[]) => SelectedSuite[][]}
  */
 export function selectSuites(requested) {
@@ -74,7 +79,11 @@ export function selectSuites(requested) {
     const whole = selectSuites(tiers.test.flat().flatMap(foldersOf));
     return whole.map((row) => row.map((suite) => ({ ...suite, titles: withoutVariants })));
   }
-  const paths = requested.map((path) => path.replace(/^test\/|\/$/g, ''));
+  const secondTier = [
+    'integration',
+    ...tiers.integration.flat().flatMap((suite) => foldersOf(suite).filter((each) => ownFolders.includes(each))),
+  ];
+  const paths = requested.map((path) => path.replace(/^test\/|\/$/g, '')).flatMap((path) => (path === 'integration' ? secondTier : [path]));
   const rows = tiers.test.map((row, at) => [...row, ...tiers.integration[at]]);
   const names = [...allSuites.flatMap(foldersOf), variantsPath];
   const unknown = paths.find((path) => !names.some((name) => overlaps(name, path)));

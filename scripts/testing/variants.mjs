@@ -1,4 +1,4 @@
-// A variant is a test that stands in a file of the first tier, but runs in the second. Its title has a mark:
+// A variant is a test that stands in a file of the first tier, but runs in the second, because it is slow. Its title has a mark:
 //
 //     it('also in a worker @variant', …)          runs in the second tier
 //     it.each(cases)('reads %s @variant %#', …)   runs its first case, number 0, in the first tier, and the others in the second

@@ -2,6 +2,7 @@
 
 import { delimiter, dirname } from 'node:path';
 import { installNewestNodes } from '../../scripts/installing/newestNodes.mjs';
+import { ownFolders } from '../../scripts/testing/suites.mjs';
 import { runSuites } from './runSuites.ts';
 import { type SoakResult, watchRun } from './soak.ts';
 
@@ -13,7 +14,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   }
   const env = Object.fromEntries(newest.map(({ major, path }) => [`NODE_${major}`, path]));
   // The first tier runs on Node.js 26, and the soak test `nodes` on the others.
-  yield await runSuites([], env);
+  yield await runSuites(ownFolders, env);
   const { code, stdout } = await watchRun(process.execPath, ['test/soak/run.ts', 'nodes'], undefined, env);
   yield { text: stdout.trim(), hasPassed: code === 0 };
 }

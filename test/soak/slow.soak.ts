@@ -4,6 +4,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
+import { ownFolders } from '../../scripts/testing/suites.mjs';
 import { createCpuGroup } from './cpuGroup.ts';
 import type { SoakResult } from './soak.ts';
 
@@ -14,7 +15,7 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const group = createCpuGroup(cores);
-  const command = [process.execPath, 'scripts/test.mjs', ...(process.env.SLOW_PATHS?.split(',') ?? [])];
+  const command = [process.execPath, 'scripts/test.mjs', ...(process.env.SLOW_PATHS?.split(',') ?? ownFolders)];
   const env = { ...process.env, TEST_BROWSER_SLOWDOWN: String(slowdown) };
   const tests = spawn('sh', group.shellArguments(command), { env, stdio: 'inherit' });
   // This process outlives a signal, to remove the group.

@@ -49,7 +49,7 @@ describe('vector clocks', () => {
     );
   });
 
-  it('property: V(a) < V(b) if and only if a happened before b', async () => {
+  it('property: V(a) < V(b) if and only if a happened before b @variant', async () => {
     await fc.assert(
       fc.property(executions, fc.nat(), fc.nat(), (execution, first, second) => {
         const { trace, clocks } = execute(execution);
@@ -60,7 +60,7 @@ describe('vector clocks', () => {
     );
   });
 
-  it('property: ShiViz accepts the clocks of random executions', async () => {
+  it('property: ShiViz accepts the clocks of random executions @variant', async () => {
     await fc.assert(
       fc.property(executions, (execution) => {
         expect(clockProblems(execute(execution).trace)).toEqual([]);

@@ -8,7 +8,7 @@ import { sequenceOfEvent, threadOfEvent } from '../../../src/model/trace/threadE
 import { execute, executions } from './randomExecution.ts';
 
 describe('concurrentRanges', () => {
-  it('property: its counts equal those of comparing all clocks, with and without edge clocks', async () => {
+  it('property: its counts equal those of comparing all clocks, with and without edge clocks @variant', async () => {
     await fc.assert(
       fc.property(executions, fc.nat(), (execution, choice) => {
         const { trace, clocks } = execute(execution);

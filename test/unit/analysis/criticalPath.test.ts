@@ -284,7 +284,7 @@ describe('criticalPath', () => {
     `);
   });
 
-  it('property: its steps are in order, and neither they nor a saving exceed the run, whatever was recorded', async () => {
+  it('property: its steps are in order, and neither they nor a saving exceed the run, whatever was recorded @variant', async () => {
     await fc.assert(
       fc.property(randomRun, ({ threads, sizes }) => {
         const segments = threads.map((records, thread) => ({ frames: framesOf(headers[thread], records, sizes), cutBytes: 0 }));

@@ -20,7 +20,7 @@ const handOver: NodeStep[] = [
 ];
 const resultOf = (trace: Trace, invariant = oneLeader) => checkInvariants({ ...trace, invariants: [invariant] })[0];
 
-it('property: the search visits each cut once that brute force with the full clocks finds, the earlier ones first', async () => {
+it('property: the search visits each cut once that brute force with the full clocks finds, the earlier ones first @variant', async () => {
   const property = fc.property(arbitrarySteps(3, 40, 8), (steps) => {
     const trace = traceOfThreads(3, steps);
     const [graph, clocks] = [graphOf(trace), indexClocks(trace)];

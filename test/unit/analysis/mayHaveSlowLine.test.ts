@@ -16,7 +16,7 @@ it('rules out a thread that was always busy, but not one that was idle for a whi
   expect(mayBeSlow('A: init(t,Timeout) before(t)       after(t)             before(t)                   after(t) exit')).toBe(true);
 });
 
-it('rules out no slow line of a stored request, call or test, even at the length of that line', () => {
+it('rules out no slow line of a stored request, call or test, even at the length of that line @variant', () => {
   const results = globSync(join(root, 'test/fixtures/{rules/slow-await,recorded}/**/*.ctrace')).flatMap((file) => {
     const { trace } = loadTrace(file);
     const { count, startNs, endNs } = trace.spans;

@@ -23,6 +23,6 @@ it('a recorded pair gives its read, the write of the other call, and its own wri
   expect(accessesOfPairs(1, 1)).toEqual(['read balance', 'write balance', 'write balance']);
 });
 
-it('a run with more than 200,000 pairs shows none', () => {
+it('a run with more than 200,000 pairs shows none @variant', () => {
   expect(accessesOfPairs(4, 50_001)).toHaveLength(0);
 });

@@ -141,7 +141,7 @@ describe('a flow', () => {
     expect(jsonOf(trace, 'price')).toMatchObject([{ name: 'POST /a', children: [{ name: 'checkout', children: [{ name: 'price' }] }] }]);
   });
 
-  it('can be a chain of jobs that is deeper than the stack', () => {
+  it('can be a chain of jobs that is deeper than the stack @variant', () => {
     const count = 5000;
     const jobs = Array.from({ length: count }, (_, at) => ({ takes: [at + 1], atMs: 10 + 2 * at, sends: [at + 2] }));
     const trace = traceOfFlows([], jobs);

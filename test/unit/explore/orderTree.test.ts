@@ -107,7 +107,7 @@ const hiddenWrite = [
   [[{ kind: 'set', from: 0, to: 0 }]],
 ].map((steps) => ({ isAsleep: false, steps }));
 
-it('has exactly the outcomes of all orders', () =>
+it('has exactly the outcomes of all orders @variant', () =>
   fc.assert(
     fc.property(programs, fc.integer({ min: 1, max: 3 }), (program, jobs) => {
       expect(new Set(search(program, jobs))).toEqual(new Set(fullOutcomes(program)));

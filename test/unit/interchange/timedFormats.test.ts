@@ -134,7 +134,7 @@ describe('all formats', () => {
     await fc.assert(property, { numRuns: byEffort(10, 200) });
   });
 
-  it('give a readable trace or an import error for a damaged file', async () => {
+  it('give a readable trace or an import error for a damaged file @variant', async () => {
     const samples = [chrome, lines, protobuf, [...exportShiviz(imported(lines), everything)].join('')].map((each) => Buffer.from(each));
     const edits = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(...Buffer.from('0129-e.[]{}",\n')))), { maxLength: 3 });
     const property = fc.property(fc.constantFrom(...samples), edits, fc.option(fc.nat(900), { freq: 2 }), (sample, changes, end) => {

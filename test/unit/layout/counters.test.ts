@@ -87,7 +87,7 @@ describe('counter rows', () => {
     expect([layout.rows[row].facts, drawn.join(' ')]).toEqual(['≥ 2.00 ms', '0–10 10–20 20–30 70–90 90–100']);
   });
 
-  it('property: the area of a counter equals the sum of its samples at every zoom level', async () => {
+  it('property: the area of a counter equals the sum of its samples at every zoom level @variant', async () => {
     await fc.assert(
       fc.property(parts, parts, fc.integer({ min: 1, max: 900 }), (running, runnable, pixels) => {
         const { index, layout, rowOf } = sampled(running, runnable);

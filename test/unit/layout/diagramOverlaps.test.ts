@@ -33,7 +33,7 @@ it('two states overlap in logical time exactly if they did in real time', async 
   await fc.assert(property);
 });
 
-it('no arrow touches an event of a third node', async () => {
+it('no arrow touches an event of a third node @variant', async () => {
   const property = fc.property(arbitrarySteps(5, 100), fc.integer({ min: minRowHeight, max: 110 }), (steps, rowHeight) => {
     const arrangement = arranged(5, steps);
     const { diagram, fromX, toX } = arrangement;

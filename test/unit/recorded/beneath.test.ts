@@ -9,7 +9,7 @@ const stop = `require('node:child_process').exec('sleep 4; kill -9 ' + process.p
 const run = (source: string) => storedRun({ files: { ...kit, 'app.cjs': `const kit = require('kit');\n${source}` }, args: ['app.cjs'] });
 const check = async (trace: string, ...options: string[]) => (await runCliHere('.', 'check', ...options, trace)).stdout;
 
-it('refused connections replace the guess that a release is missing, in the report and for agents', async () => {
+it('refused connections replace the guess that a release is missing, in the report and for agents @variant', async () => {
   const trace = await run(`const net = require('node:net');
     const server = net.createServer((socket) => socket.end()).listen(0, '127.0.0.1', main);
     let port;

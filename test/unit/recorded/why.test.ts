@@ -13,7 +13,7 @@ beforeAll(async () => {
   trace = await storedRun({ files: programFiles('values', 'flows.mjs'), args: ['--variables', 'flows.mjs'] });
 });
 
-it('puts the write of another request first, from the line of the client that has printed', async () => {
+it('puts the write of another request first, from the line of the client that has printed @variant', async () => {
   const { origins } = await why(at('sum'));
   expect(origins[0].message).toBe(
     `Overwritten by another call: rate.factor was 7 at ${at('answer')}. First GET /2 ran rate.factor = 2 at ${at('factor')}, but then GET /7 ran rate.factor = 7 at ${at('factor')}. This order may be intentional.`,
@@ -51,20 +51,20 @@ it('follows a value into a worker, and back to its job', async () => {
   expect(origins.slice(0, 3)).toEqual([step('message', 'worker'), step('computed', 'worker'), step('message', 'job')]);
 });
 
-it('takes the run of a line that has thrown, and follows a callback of then', async () => {
+it('takes the run of a line that has thrown, and follows a callback of then @variant', async () => {
   const { title, origins } = await why(at('half'));
   expect(title).toContain('half = 43, expected = 44 (recorded run 2 of 3)');
   expect(origins).toContainEqual(step('computed', 'then'));
   expect((await why(at('half'), '--nth', '3')).title).toContain('expected = 43 (recorded run 3 of 3)');
 });
 
-it('finds where a value has first appeared, and goes on from the id of a step', async () => {
+it('finds where a value has first appeared, and goes on from the id of a step @variant', async () => {
   const [first] = (await why('--match', '121')).origins;
   expect(first).toEqual(step('appeared', 'worker'));
   expect(await why(first.id, '--steps', '1')).toMatchObject({ origins: [step('message', 'job')], hasMore: true });
 });
 
-it('tells the history of an object, with the requests that have changed it', async () => {
+it('tells the history of an object, with the requests that have changed it @variant', async () => {
   const { stdout } = await runCliHere(flowsFolder, 'history', trace, at('factor'));
   expect(stdout).toMatch(/rate\.factor = 2, .*\(GET \/2, ServerResponse\), for GET \/2 [\s\S]*rate\.factor = 7, .* for GET \/7 /);
 });

@@ -164,7 +164,7 @@ it('a later stop is found by the clock of the program, also after the end of its
   expect(found).toEqual([{ kind: 'task', index: 1 }, { kind: 'slice', index: trace.tasks.lastSlice[1] }, null]);
 });
 
-it('property: no time of a trace is later than its end by the same clock', async () => {
+it('property: no time of a trace is later than its end by the same clock @variant', async () => {
   await fc.assert(
     fc.property(randomRun, ({ threads, sizes }) => {
       const segments = threads.map((random, thread) => ({ frames: framesOf(headers[thread], random, sizes), cutBytes: 0 }));

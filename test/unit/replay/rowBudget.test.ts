@@ -80,7 +80,7 @@ it.each([
   expect([isCut(tooMany / 2.5), isCut(tooMany)]).toEqual([false, true]);
 });
 
-it('sleeps count more until they end, and sockets more than ports', () => {
+it('sleeps count more until they end, and sockets more than ports @variant', () => {
   const isCut = (rows: number, ...records: RawRecord[]): boolean =>
     !isWhole(traceOf({ start: () => Array.from({ length: rows / scale }, () => records).flat(), repeat: () => [] }, 0));
   const sleep: RawRecord = ['sleep', 1, 1, 0];

@@ -24,7 +24,7 @@ function framesOf(lists: readonly Parameters<typeof writeRandomRecords>[1][]): F
 }
 
 describe('RunReplay', () => {
-  it('property: keeps the first part valid while it replays the rest', async () => {
+  it('property: keeps the first part valid while it replays the rest @variant', async () => {
     await fc.assert(
       fc.property(fc.array(randomRecords, { minLength: 1, maxLength: 5 }), fc.double({ min: 0, max: 1, noNaN: true }), (lists, part) => {
         const segments = [{ frames: framesOf(lists), cutBytes: 3 }];

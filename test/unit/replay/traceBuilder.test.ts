@@ -44,7 +44,7 @@ it('a segment that does not start with the header of a thread adds no rows', () 
   expect(trace.header.gaps.join()).toContain('not a thread header');
 });
 
-it('property: every item keeps its index, and the last snapshot equals the trace of the file', async () => {
+it('property: every item keeps its index, and the last snapshot equals the trace of the file @variant', async () => {
   await fc.assert(
     fc.property(randomRun, fc.constantFrom('full', 'watch'), fc.boolean(), ({ threads: all, sizes, turns }, level, hasStops) => {
       const threads = hasStops ? all : all.map(withoutStops);

@@ -103,7 +103,7 @@ const anyPhases = fc.array(fc.record({ marks: fc.integer({ min: 1, max: 100_000 
 });
 
 describe('a thread that records while the disk is full', () => {
-  it('property: counts the lost records, also if there is space again in between', async () => {
+  it('property: counts the lost records, also if there is space again in between @variant', async () => {
     await fc.assert(
       fc.property(anySize, anyPhases, (size, phases) => {
         const [marks, trace] = record(size, phases, true);
@@ -113,7 +113,7 @@ describe('a thread that records while the disk is full', () => {
     );
   });
 
-  it('property: limits the number of lost records if it is killed', async () => {
+  it('property: limits the number of lost records if it is killed @variant', async () => {
     await fc.assert(
       fc.property(anySize, anyPhases, (size, phases) => {
         const [marks, trace] = record(size, phases, false);

@@ -161,7 +161,7 @@ describe('SegmentWriter', () => {
 });
 
 describe('SegmentWriter, in several files', () => {
-  it('keeps the last part of a thread at the size limit', () => {
+  it('keeps the last part of a thread at the size limit @variant', () => {
     const thread = new Thread({ ...noLimits, bytes: 1e6 });
     thread.work(50_000, 1e6);
     const size = readdirSync(folder).reduce((sum, name) => sum + readFileSync(join(folder, name)).length, 0);

@@ -57,7 +57,7 @@ async function expectSameOutput(code: string): Promise<void> {
   expect(await runProgram(instrument(source, javascript), createTaskModel())).toEqual(await runProgram(source, null));
 }
 
-it('property: disposes the same resources in the same microtasks as without probes', async () => {
+it('property: disposes the same resources in the same microtasks as without probes @variant', async () => {
   const body = fc.constantFrom('', 'await later(1);', 'await failure();', "throw new Error('body');", 'return later(1);');
   const declarations = fc.array(declaration, { minLength: 1, maxLength: 4 });
   await fc.assert(

@@ -49,7 +49,7 @@ const program = fc
 
 const examples = ['load().then((release) => { release(); }).catch(() => {});'];
 
-it('property: the transformer does not throw, no analysis fails, and the result parses', async () => {
+it('property: the transformer does not throw, no analysis fails, and the result parses @variant', async () => {
   const request = { fileName: 'program.cjs', format: 'commonjs', typescript: false, stateFields: ['role'] } as const;
   const property = fc.property(program, (body) => {
     for (const options of [{}, { isDebugged: true }, { instances: ['Peer'] }])

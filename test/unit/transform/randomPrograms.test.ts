@@ -11,7 +11,7 @@ const javascript = { fileName: 'program.mjs', format: 'module', typescript: fals
 const inFunction = (body: string): string => `async function main() {${body}}`;
 
 describe('transform, for the edits of a random program', () => {
-  it('property: returns ordered ASCII edits that preserve all line breaks', async () => {
+  it('property: returns ordered ASCII edits that preserve all line breaks @variant', async () => {
     await fc.assert(
       fc.property(program, (body) => {
         const source = inFunction(body);
@@ -43,7 +43,7 @@ describe('transform, for the edits of a random program', () => {
 });
 
 describe('transform, for a random program', () => {
-  it('property: preserves its output', async () => {
+  it('property: preserves its output @variant', async () => {
     await fc.assert(
       fc.property(program, async (body) => {
         const source = inFunction(body);
@@ -53,7 +53,7 @@ describe('transform, for a random program', () => {
     );
   });
 
-  it('property: inserts a probe wherever the running task changes', async () => {
+  it('property: inserts a probe wherever the running task changes @variant', async () => {
     await fc.assert(
       fc.property(program, async (body) => {
         const model = createTaskModel();

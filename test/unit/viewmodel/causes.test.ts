@@ -42,7 +42,7 @@ describe('causes', () => {
     expect((await sourceOfTrace(trace).causes({ kind: 'wait', index: 0 })).largest.text).toBe('f waited for a timer');
   });
 
-  it('mark the callbacks of Node.js, which leave room for six other links', async () => {
+  it('mark the callbacks of Node.js, which leave room for six other links @variant', async () => {
     const source = sourceOfTrace(sampleTrace());
     const all = await Promise.all(Array.from({ length: 200 }, (_, index) => source.causes({ kind: 'wait', index })));
     const chains = all.map(({ cause }) => cause.steps);

@@ -14,7 +14,7 @@ describe('gunzip', () => {
     expect(Buffer.compare(new Uint8Array(await unpack(gzipSync(bytes))), bytes)).toBe(0);
   });
 
-  it('rejects a small file that contains more than 64 MiB', async () => {
+  it('rejects a small file that contains more than 64 MiB @variant', async () => {
     const large = gzipSync(Buffer.alloc(65 << 20), { strategy: constants.Z_RLE });
     await expect(unpack(large)).rejects.toThrow(`byte 0: expected at most 67108864 bytes in ${large.length} compressed bytes, found more`);
   });

@@ -26,7 +26,7 @@ describe('openRun', () => {
     expect((await source.rows(defaultRowOptions)).generation).toBeGreaterThan(before.generation);
   });
 
-  it('answers other requests while it analyzes a large recording', async () => {
+  it('answers other requests while it analyzes a large recording @variant', async () => {
     const source = openRun(longRun(120), pause)();
     await source.whenComplete();
     const story = source.runStory();
@@ -35,7 +35,7 @@ describe('openRun', () => {
     expect(await story).toHaveProperty('headline');
   });
 
-  it('has the findings of a large recording before its critical path', async () => {
+  it('has the findings of a large recording before its critical path @variant', async () => {
     const payload = recordedBytes({ threadId: 1 }, (records) => {
       records.mark(20, markCode.uncaughtException, 'Error: disk full');
       records.end(30, 1, 0);

@@ -46,7 +46,7 @@ describe('clocks', () => {
   const link = fc.array(fc.tuple(fc.integer({ min: 20e6, max: 3 * second }), trip, trip), { minLength: 1, maxLength: 30 });
   const turnNs = 30 * second;
 
-  it('property: with drift that changes, no message goes backwards, and the true time is inside the bounds', async () => {
+  it('property: with drift that changes, no message goes backwards, and the true time is inside the bounds @variant', async () => {
     await fc.assert(
       fc.property(fc.array(fc.tuple(machine, link, fc.nat()), { minLength: 1, maxLength: 4 }), fc.option(link), (others, extra) => {
         const clocks = [

@@ -60,7 +60,7 @@ async function storyOf(before: readonly Frames[], meanwhile: readonly Frames[]) 
   return story;
 }
 
-it('property: records that arrive during an analysis do not change its result', async () => {
+it('property: records that arrive during an analysis do not change its result @variant', async () => {
   await fc.assert(
     fc.property(randomRun, async ({ threads, sizes, turns }) => {
       const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));

@@ -62,7 +62,7 @@ describe('LiveTrace', () => {
     expect(live.endAs({ manifest: testManifest, damage: null, threads: [{ frames: shortened, cutBytes: 0 }] })).toBe(false);
   });
 
-  it('property: answers a paused view while the trace grows and ends', async () => {
+  it('property: answers a paused view while the trace grows and ends @variant', async () => {
     await fc.assert(
       fc.property(randomRun, async ({ threads, sizes, turns }) => {
         const rest = threads.map((random, thread) => framesOf(headers[thread], random, sizes));

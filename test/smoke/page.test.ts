@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { showOverview } from '../support/showOverview.ts';
-import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
+import { createUiFixture, type UiFixture, waitForPaint } from '../ui/support/openPage.ts';
 
 describe('page of a recorded program', () => {
   let fixture: UiFixture;

@@ -3,11 +3,11 @@
 import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { entryOf } from '../../src/model/entryOf.ts';
-import { record } from '../e2e/support/record.ts';
-import { clickEachLink } from '../support/standIn/clickEachLink.ts';
-import { makeProject, openWindow } from '../support/standIn/openWindow.ts';
-import { until } from '../support/standIn/prompts.ts';
+import { entryOf } from '../../../src/model/entryOf.ts';
+import { clickEachLink } from '../../support/standIn/clickEachLink.ts';
+import { makeProject, openWindow } from '../../support/standIn/openWindow.ts';
+import { until } from '../../support/standIn/prompts.ts';
+import { record } from '../support/record.ts';
 
 const shop = `const { DatabaseSync } = require('node:sqlite');
 const db = new DatabaseSync(':memory:');

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { makeProject, openWindow, useVariable } from '../support/standIn/openWindow.ts';
-import { until } from '../support/standIn/prompts.ts';
-import { root } from '../support/standIn/workspace.ts';
-import { start } from '../unit/cli/commandLine.ts';
+import { makeProject, openWindow, useVariable } from '../../support/standIn/openWindow.ts';
+import { until } from '../../support/standIn/prompts.ts';
+import { root } from '../../support/standIn/workspace.ts';
+import { start } from '../../unit/cli/commandLine.ts';
 
 const quiet = { openTimeline: 'never', findings: 'never', heapSnapshot: false };
 

@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { openWindow } from '../support/standIn/openWindow.ts';
-import { until } from '../support/standIn/prompts.ts';
-import { addStoredRun } from '../support/vscode/stored.ts';
+import { openWindow } from '../../support/standIn/openWindow.ts';
+import { until } from '../../support/standIn/prompts.ts';
+import { addStoredRun } from '../../support/vscode/stored.ts';
 
 const quiet = { openTimeline: 'never', findings: 'never' };
 const tests = "test('adds', async () => {});\ntest('removes', async () => {});\n";

@@ -4,11 +4,11 @@ import { cpSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { traceStartTag } from '../../src/protocol/pageElements.ts';
-import { openStored, openWindow } from '../support/standIn/openWindow.ts';
-import { root } from '../support/standIn/workspace.ts';
-import { addStoredRun, storedFolder } from '../support/vscode/stored.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { traceStartTag } from '../../../src/protocol/pageElements.ts';
+import { openStored, openWindow } from '../../support/standIn/openWindow.ts';
+import { root } from '../../support/standIn/workspace.ts';
+import { addStoredRun, storedFolder } from '../../support/vscode/stored.ts';
 
 const settings = { findings: 'never' };
 

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { newViewOptions } from '../../src/layout/rows.ts';
-import { openWindow } from '../support/standIn/openWindow.ts';
-import { root } from '../support/standIn/workspace.ts';
-import { start } from '../unit/cli/commandLine.ts';
+import { newViewOptions } from '../../../src/layout/rows.ts';
+import { openWindow } from '../../support/standIn/openWindow.ts';
+import { root } from '../../support/standIn/workspace.ts';
+import { start } from '../../unit/cli/commandLine.ts';
 
 const program = `const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 async function say(word, afterMs) {
