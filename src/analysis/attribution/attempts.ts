@@ -3,7 +3,7 @@
 // A consumer records the verdict that its library knows. Other records can correct it: a later attempt, the limit of attempts that only
 // the sender knows, or a pool that could not deliver the result.
 
-import { activityCode } from '../../model/codes.ts';
+import { activityCode, servedCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -16,9 +16,9 @@ import { type Cause, causesOfActivity, isDeliveredAgain } from './handoffs.ts';
 /** The first of these that an item has is the outcome of its batch. */
 const bySeverity: readonly ActivityOutcome[] = ['failed', 'retried', 'unfinished', 'unknown', 'skipped', 'succeeded'];
 
-/** Of any activity. `isWanted` chooses among the items of a batch; if it accepts none, all count. O(its items). */
+/** Returns the outcome of any activity. `isWanted` chooses among the items of a batch; if it accepts none, all count. O(its items). */
 export function outcomeOfAttempt(trace: Trace, span: SpanIndex, isWanted: (cause: Cause) => boolean = () => true): ActivityOutcome {
-  const causes = causesOfActivity(trace, span);
+  const causes = servedCodes.has(trace.spans.kind[span]) ? causesOfActivity(trace, span) : [];
   if (causes.length === 0) return activityOutcomes[trace.spans.outcome[span]];
   const all = entryOf(knownOutcomes(trace), span, () => causes.map((cause, item) => outcomeOfItem(trace, span, cause, item)));
   const wanted = all.filter((_, item) => isWanted(causes[item]));

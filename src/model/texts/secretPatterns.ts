@@ -101,7 +101,7 @@ const written: Record<PatternName, RegExp> = {
   ),
   /** All values after the name of a header with cookies: in a line, in an array of such lines, or in an object. The group is the name. */
   cookies:
-    /(cookies?\\?["']?(?: ?[:=]| =>) ?(?:\[\s{0,40})?\\?["']?)(?:(?<=\[\s{0,40}\\?["'])[^\]]{1,8000}(?=\\?["']\s{0,40}\])|(?<=["'])[^\s=;"']{1,200}=(?:="[^"\s]{0,4000}"|[^"'\\\n])+|[^\s=;"'{]{1,200}=[^\s;]*(?:; ?[^\s=;]{1,200}(?:=[^\s;]*)?)+|(?:\[Object: null prototype\] )?\{[^{}]{2,8000}\})/gi,
+    /(cookies?\\?["']?(?: ?[:=]| =>) ?(?:\[\s{0,40})?\\?["']?)(?:(?<=\[\s{0,40}\\?["'])(?:(?!\\?["']\s{0,40}\])[^\]]){1,8000}|(?<=["'])[^\s=;"']{1,200}=(?:="[^"\s]{0,4000}"|[^"'\\\n])+|[^\s=;"'{]{1,200}=[^\s;]*(?:; ?[^\s=;]{1,200}(?:=[^\s;]*)?)+|(?:\[Object: null prototype\] )?\{[^{}]{2,8000}\})/gi,
   /** It may be Base64, or a word. */
   basicCredentials: /(?<=\b[Bb]asic )[A-Za-z\d+/]{4,4000}={0,2}/g,
   /** A count, a kind or a state, as in `token: expired`. */
