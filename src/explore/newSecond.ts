@@ -8,6 +8,7 @@ import { type LoggedThread, type Schedule, siteOf } from '../model/schedule/sche
 import { readingsOfTick, tickId, tickMs } from '../model/schedule/ticks.ts';
 import type { Delay } from './shrink.ts';
 
+/** Each aimed run first waits up to a second for the real clock, so a search has only a few. */
 const maxAimedTicks = 8;
 
 /** One tick for each pair of lines that read in turn. The user's own readings come before those of packages, such as a logger. */

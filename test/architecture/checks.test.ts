@@ -20,11 +20,17 @@ interface Package {
 const components = [...readdirSync(join(root, 'src')).map((name) => `src/${name}`), 'webview'];
 
 /** Documents about the code name files relative to their folder. The manual also names the files of its examples. */
-const codeDocuments = ['ARCHITECTURE.md', ...components.map((component) => `${component}/README.md`)];
+const codeDocuments = [
+  'ARCHITECTURE.md',
+  ...globSync('{src,webview}/**/{README,NOTES}.md', { cwd: root, exclude: ['src/templates/*/**'] }),
+  'src/templates/README.md',
+];
 const documents = [
   'README.md',
   'CHANGELOG.md',
   'CONTRIBUTING.md',
+  'test/README.md',
+  'test/bench/README.md',
   ...codeDocuments,
   ...filesIn('docs', 'media').filter((path) => path.endsWith('.md')),
 ];
@@ -82,16 +88,14 @@ describe('documentation', () => {
     expect(broken).toEqual([]);
   });
 
-  it('every dependency is pinned and mentioned in a decision record, and all but axe-core have a permissive license', () => {
+  it('every dependency is pinned and listed in CONTRIBUTING.md, and all but axe-core have a permissive license', () => {
     const { devDependencies } = JSON.parse(read('package.json')) as { devDependencies: Record<string, string> };
-    const records = readdirSync(join(root, 'docs/decisions'))
-      .map((name) => read(`docs/decisions/${name}`))
-      .join('\n');
+    const contributing = read('CONTRIBUTING.md');
     for (const [name, version] of Object.entries(devDependencies)) {
       const { license } = JSON.parse(read(`node_modules/${name}/package.json`)) as Package;
       expect(version, name).toMatch(/^(?:npm:[\w-]+@)?\d+\.\d+\.\d+$/);
       if (name !== 'axe-core') expect(license, name).toMatch(/\b(MIT|ISC|BlueOak-1\.0\.0|Apache-2\.0|BSD-[23]-Clause)\b/);
-      expect(records, 'docs/decisions').toContain(`\`${name}\``);
+      expect(contributing, 'CONTRIBUTING.md').toContain(`\`${name}\``);
     }
   });
 

@@ -1,4 +1,4 @@
-// Compares two runs of a program. See docs/decisions/0031-comparing-runs.md.
+// Compares two runs of a program. See "Comparing runs" in src/analysis/README.md.
 
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { hasImported } from '../../model/trace/runs.ts';

@@ -22,6 +22,7 @@ export interface LongWait {
   readonly mayBeIdle: boolean;
 }
 
+/** Shorter waits are common in a healthy program, and would only fill the list. */
 const minWaitNs = 2e9;
 /** A wait is usual up to this multiple of the longest one that has ended at its line or route. */
 export const usualFactor = 10;

@@ -14,6 +14,7 @@ import { groupByLine, type Left, type Moment } from './left.ts';
 
 /** A line that sets one timer for each of a few objects is normal. */
 const minTimers = 5;
+/** One line with more pending timers is unusual. Node.js warns of listeners above the same number. */
 const maxUsualTimers = 10;
 
 export function leftHandles(moment: Moment): readonly Left[] {

@@ -1,4 +1,4 @@
-// Derives the graph of nodes from a trace. See docs/decisions/0038-nodes-and-cuts.md.
+// Derives the graph of nodes from a trace. See the README of this folder.
 
 import { eventCode, markCode, transportCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';

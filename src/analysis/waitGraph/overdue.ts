@@ -20,6 +20,7 @@ interface ThreadSpans {
   timedOutNs: Nanoseconds;
 }
 
+/** A program that is stopped is in the middle of its work, so a wait or a state counts only once it has lasted this long. */
 export const longWaitNs: Nanoseconds = 1e9;
 
 const spansByThread = oncePerTrace((trace): readonly ThreadSpans[] => {

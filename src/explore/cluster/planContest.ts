@@ -6,6 +6,7 @@ import { createRandom } from '../../model/schedule/random.ts';
 import type { ContestPlan, Turn } from './contest.ts';
 import type { Knowledge } from './planFaults.ts';
 
+/** One run in this many stages a contest, because independent faults rarely make two servers compete. */
 const runsPerContest = 3;
 const runsPerTie = 12;
 const maxSuccessors = 3;

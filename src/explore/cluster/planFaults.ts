@@ -10,6 +10,8 @@ const maxBursts = 6;
 const maxKindsInRun = 3;
 /** Further events are data, such as the values of a counter. */
 const maxEvents = 200;
+/** Most faults last between these multiples of one of the program's timers, so that some outlast a timeout and some don't. */
+const timerFactors = { min: 0.5, max: 8 };
 
 /** Whom the faults at one event hit. */
 const shapes: readonly (readonly [first: Role, second?: Role])[] = [
@@ -166,7 +168,9 @@ class Draw {
   #duration(): number {
     const { timersMs, maxFaultMs } = this.#knowledge;
     const isNearTimer = timersMs.length > 0 && this.#random() < 0.7;
-    const ms = isNearTimer ? this.oneOf(timersMs) * logUniform(this.#random, 0.5, 8) : logUniform(this.#random, 2, maxFaultMs / 3);
+    const ms = isNearTimer
+      ? this.oneOf(timersMs) * logUniform(this.#random, timerFactors.min, timerFactors.max)
+      : logUniform(this.#random, 2, maxFaultMs / 3);
     return Math.ceil(Math.min(ms, maxFaultMs));
   }
 }

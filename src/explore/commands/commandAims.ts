@@ -7,9 +7,11 @@
 import type { Run, Runner } from '../run.ts';
 import { aimCommands, type CommandAim, findSwappedAims, hasMissed } from './aimCommands.ts';
 
+/** After this many pairs, a search with many candidates pays for one traced run that shows which commands share a row. */
 const aimsByTable = 3;
 const aimsInSequence = 10;
 const laterInterval = 3;
+/** The search tries to repeat a failure with at most this many pairs of commands, because each takes runs of its own. */
 const maxSuspects = 4;
 
 export class CommandAims {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 
+/** The statement must fit into the bar of its step. */
 const maxLength = 40;
 
 /** A long line counts from the column of the stop. Empty if the file can't be read, or if the line only closes a block. */

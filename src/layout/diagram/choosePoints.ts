@@ -21,6 +21,7 @@ export interface Chosen {
   readonly afterStartUp: number;
 }
 
+/** More rows could not be read. The nodes that went down get a row first, and then the busiest. */
 const maxRows = 100;
 /** A name is usual if it has this many messages, and this share of all. Marks are usual if there are more than `marks`. */
 const usual = { count: 30, share: 0.02, marks: 500 };

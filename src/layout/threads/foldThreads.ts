@@ -9,6 +9,7 @@ import { launchersOf } from './launchers.ts';
 
 type Band = readonly ThreadIndex[];
 
+/** More strips would push the functions out of the view. */
 const maxStrips = 12;
 const minBandSize = 3;
 

@@ -1,6 +1,6 @@
 // The recording levels, and the closer look: a time in which a thread at level `watch` records in full detail.
 
-/** `auto` records at `full`, and changes a thread to `watch` when that becomes expensive. See docs/decisions/0034-level-watch.md. */
+/** `auto` records at `full`, and changes a thread to `watch` when that becomes expensive. See src/tracer/features/README.md. */
 export const levelOptions = ['auto', 'full', 'watch'] as const;
 export type LevelOption = (typeof levelOptions)[number];
 

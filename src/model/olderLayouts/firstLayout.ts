@@ -1,4 +1,4 @@
-// Converts the first layout of format 1 into the second. docs/internals/formats.md lists the differences.
+// Converts the first layout of format 1 into the second. The README of this folder lists the differences.
 //
 //   chunk = u8 kind  u8×3 zero  u32 thread  u32 records  u32 length  u32 checksum   payload
 // The checksum is the CRC-32 of the chunk without these four bytes.

@@ -41,7 +41,7 @@ const rowKinds = Object.keys(rowCosts) as readonly RowKind[];
 /** Each has several lanes, and its own state during replay. */
 const threadCost = 14_500;
 
-/** See docs/decisions/0017-private-and-untrusted-traces.md. Further bytes count more, so that long runs of unusual programs stay readable. */
+/** These keep a malicious file from filling the memory. Further bytes count more, so that long runs of unusual programs stay readable. */
 export const rowLimits: Readonly<Record<'boundedBytes' | 'base' | 'perFurtherByte', number>> = {
   /** Up to this size, all traces have the same budget. */
   boundedBytes: 10e6,

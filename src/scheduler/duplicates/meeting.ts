@@ -30,6 +30,7 @@ interface Hold {
   cancelTimer: () => void;
 }
 
+/** No server tells a client that it waits for a lock. So a hold ends once the other copy has been still for at least this long. */
 const minPatienceMs = 100;
 const maxHoldMs = 2000;
 /** Work can go on after an answer. It counts as over when no command has been sent for this time. */

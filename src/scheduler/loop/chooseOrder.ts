@@ -37,6 +37,7 @@ export interface ChoosingParts extends LoopParts {
   readonly onEndless: () => void;
 }
 
+/** A loop that seems to be in a livelock gets these further steps, in case it has a state that no probe shows. */
 const stepsToConfirmLivelock = 40;
 
 export class ChosenOrder implements Order {

@@ -5,6 +5,7 @@
 
 import type { StepId } from '../../model/schedule/schedule.ts';
 
+/** With this many commands waiting for their turn, the order has begun to slow the program down. */
 const fullLength = 4;
 /** A burst of quick commands is over by then, and keeps its order. */
 const burstMs = 500;

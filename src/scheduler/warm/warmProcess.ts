@@ -1,4 +1,4 @@
-// Keeps the program's process for further runs of a search. See docs/decisions/0044-all-orders.md.
+// Keeps the program's process for further runs of a search. See "Reusing a process" in src/scheduler/README.md.
 //
 //     running ── idle, an uncaught error or process.exit ──→ over ── leftovers removed ──→ paused ── signal ──→ running
 //

@@ -1,4 +1,4 @@
-// Keeps the recording intact when the program's stack overflows inside the tracer. See docs/decisions/0011-gaps-and-checkpoints.md.
+// Keeps the recording intact when the program's stack overflows inside the tracer. See "Gaps" in src/tracer/README.md.
 
 import { apply } from './intrinsics.ts';
 

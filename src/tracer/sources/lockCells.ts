@@ -16,6 +16,7 @@ import type { Feature, Tracer } from './feature.ts';
 import { sharedBuffersOf } from './sharedMemory.ts';
 
 const name = 'locks on Atomics';
+/** This bounds the memory of a thread that uses a large array of cells. The report says when further cells were refused. */
 const maxCells = 1000;
 const maxFrames = 4;
 

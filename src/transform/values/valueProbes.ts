@@ -1,4 +1,4 @@
-// Plans the probes of `--variables` for each function of a file. See docs/decisions/0042-recording-values.md.
+// Plans the probes of `--variables` for each function of a file. See src/tracer/features/values/README.md.
 //
 //   function total(order) {                                                        body                                 }
 //                          var id=e(site,outer);id&&p(site,2,id,[order],id);try{        }finally{id&&s(site,1,id)}

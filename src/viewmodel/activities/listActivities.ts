@@ -11,6 +11,7 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { countActivities } from '../table/tableSpans.ts';
 
+/** This many activities get a lane. While the user holds the list still, no lane leaves it, so it can grow to twice as many. */
 export const maxListed = 200;
 /** Finding the path and the calls of one request reads all events, at the opening and at each live update. */
 const maxDetailedEvents = 200_000;

@@ -14,6 +14,7 @@ import { t } from '../../text/translate.ts';
 import { asyncStackOf } from '../debugTasks.ts';
 import { type ItemRow, itemRow, section, threadRows } from './rowParts.ts';
 
+/** The list is sent to the view at each stop, so its size is bounded. */
 const maxCalls = 500;
 /** More would push the other calls of the function out of view. */
 const maxFurtherAwaiters = 5;

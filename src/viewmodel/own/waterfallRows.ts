@@ -22,6 +22,7 @@ import { firstShown, rowsOfSendsBefore, summaryRows } from './flowRows.ts';
 import { section, threadOfItem, threadRows } from './rowParts.ts';
 import { rowOfWork, workRows } from './workRows.ts';
 
+/** One request can start any number of calls, and an answer to the view must have a bounded size. */
 const maxRows = 2000;
 
 export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: readonly number[]): ChosenRows {

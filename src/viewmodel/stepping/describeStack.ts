@@ -10,6 +10,7 @@ import type { ValueIndex } from '../../model/trace/values.ts';
 import type { RecordedFrame } from '../../protocol/steppingSource.ts';
 import { t } from '../../text/translate.ts';
 
+/** A deep recursion must not make the answer to the debugger large. */
 const maxFrames = 200;
 
 /** For another thread than that of `at`: where it has last run. */

@@ -11,6 +11,7 @@ import type { ValueIndex } from '../../model/trace/values.ts';
 import type { RecordedObject, RecordedScope, RecordedVariable } from '../../protocol/steppingSource.ts';
 import { t, translatable } from '../../text/translate.ts';
 
+/** A large object must not make the answer to the debugger large. */
 const maxMembers = 1000;
 
 const doubtTexts: Readonly<Record<Doubt, string>> = {

@@ -15,6 +15,7 @@ import { checkSelection } from '../checkSelection.ts';
 import { taskOf } from '../locate.ts';
 import type { OpenTrace } from '../openTrace.ts';
 
+/** A selected call also shows the values of the synchronous calls within it, of which a loop can make thousands. */
 const maxCalls = 30;
 const maxReadRows = 20_000;
 const maxValuesOfLine = 8;

@@ -7,7 +7,7 @@ import { nodes } from '../../support/nodes.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder, programs, run } from '../support/runs.ts';
 
-/** Paths of the known differences; docs/decisions/0005 explains them. */
+/** Paths of the known differences; src/tracer/NOTES.md explains them. */
 const knownDifferences = [
   'globalThis.__tc$',
   'globalThis.Error.prepareStackTrace',

@@ -1,4 +1,4 @@
-// Connects the probes and hooks of `--instances` to the stack of calls. See docs/decisions/0041-instances-as-nodes.md.
+// Connects the probes and hooks of `--instances` to the stack of calls. See the README of this folder.
 
 import { decodeFunctionFacts, type FunctionFacts, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { aggregateModes } from '../../../model/vocabulary.ts';

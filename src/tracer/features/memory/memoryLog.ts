@@ -1,4 +1,4 @@
-// Writes the steps of one thread on shared memory. See docs/decisions/0043-data-races.md.
+// Writes the steps of one thread on shared memory. See "Data races" in src/analysis/README.md.
 //
 // Each step takes a ticket from a counter that the threads of the process share. No thread ever waits for another one. If a worker is
 // terminated between a ticket and its record, a reader sees that the number is missing.

@@ -12,6 +12,7 @@ export interface CallbackProbes {
   O(site: number, startNs: number, name: string | null): void;
 }
 
+/** Shorter calls are too frequent to record, and explain no delay. */
 const minCallNs = 1e6;
 
 export function createCallbackProbes(recorder: Recorder): CallbackProbes {

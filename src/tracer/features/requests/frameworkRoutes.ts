@@ -13,6 +13,7 @@ interface Fastify {
 }
 
 const nextPattern = [Symbol.for('NextInternalRequestMeta'), 'match', 'definition', 'pathname'];
+/** Each name becomes a lane, so paths that never repeat must not create names without end. */
 const maxNames = 100;
 const maxSegments = 6;
 

@@ -21,6 +21,7 @@ interface Access {
 }
 
 const firstPlaceOperand = 4;
+/** Further conflicts at one site would only repeat the same finding. */
 const maxRecordsPerSecond = 20;
 
 const isBetween = (last: Access, next: Access): boolean => last.timeNs > next.sinceNs;

@@ -16,6 +16,7 @@ export interface StateProbes {
   C(site: number, report: ContextReport): ContextReport;
 }
 
+/** Each site has this budget of checks, and a reserve for bursts, so that hot code stays fast. That can hide a rare conflict. */
 const maxReportsPerSecond = 500;
 const reservedReports = 20_000;
 const queueStep = contextSteps.indexOf('queue');

@@ -1,4 +1,4 @@
-// The probes of `--variables`. See transform/values/ and docs/decisions/0042-recording-values.md.
+// The probes of `--variables`. See transform/values/ and the README of this folder.
 
 import { enterSpot, exitSpot } from '../../../model/facts/spots.ts';
 import { guarded } from '../../base/guard.ts';

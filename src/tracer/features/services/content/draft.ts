@@ -4,6 +4,7 @@ import type { ValueHash } from '../../../../model/trace/commandContent.ts';
 import type { Dialect } from './sqlTokens.ts';
 import type { ValueHasher } from './valueHasher.ts';
 
+/** Each hash costs the program CPU time, so only the first inputs, columns and rows get one. The other values are unknown. */
 export const maxInputs = 256;
 export const maxColumns = 64;
 export const maxRows = 4;

@@ -31,6 +31,10 @@ export interface Call {
 
 /** The commands and connections of sockets count from 1, and stay below it. */
 const firstId = 2 ** 40;
+/** A recorded statement costs 10 to 20 µs of CPU time, so a hot loop is recorded only in part. */
+const usualRate = { perSecond: 1000, burst: 10_000 };
+/** Slow and failed statements have a further budget, so that a hot loop does not crowd them out. */
+const notableRate = { perSecond: 100, burst: 1000 };
 // Captured at startup, because the program may replace it.
 const { round } = Math;
 
@@ -45,8 +49,8 @@ export class QueryRecorder {
     const note = (): void =>
       noteOmitted(tracer.recorder, 'Under load, the lanes of SQLite show only samples of its statements and transactions.');
     this.#tracer = tracer;
-    this.#budget = new RequestBudget(note, { perSecond: 1000, burst: 10_000 });
-    this.#notableBudget = new RequestBudget(note, { perSecond: 100, burst: 1000 });
+    this.#budget = new RequestBudget(note, usualRate);
+    this.#notableBudget = new RequestBudget(note, notableRate);
   }
 
   connect(library: SqliteLibrary, database: object): Connection {
