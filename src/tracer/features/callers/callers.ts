@@ -19,6 +19,7 @@ import { CallWords, type WrittenCall } from './callWords.ts';
 const part = 'the lines of calls';
 const maxCalls = 128;
 const maxOperations = 64;
+/** Only the first timers of a thread have their delay recorded, which covers a small run. The order of later ones is not explained. */
 const maxTimers = 128;
 /** Finding a line takes longer in a bundle, whose words are not the user's anyway. */
 const maxLine = 5000;
