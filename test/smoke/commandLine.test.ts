@@ -45,7 +45,7 @@ it('check fails for that trace', async () => {
 
 it('a search finds the schedule in which a passing program fails', async () => {
   const { stdout, code } = await runCli((await recorded()).folder, 'explore', '--json', '--no-timeline', 'bank.mts', '8', 'check');
-  expect(JSON.parse(stdout).kind).toBe('found');
+  expect(JSON.parse(stdout).kind).toBe('failure');
   expect(code).toBe(1);
 });
 
