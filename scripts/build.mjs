@@ -8,6 +8,7 @@ import { buildTimeline, buildTimelineForEditor } from './building/buildWebview.m
 import { escapeToAscii } from './building/escapeToAscii.mjs';
 import { ownBuiltIns } from './building/ownBuiltIns.mjs';
 import { packTemplates } from './building/packTemplates.mjs';
+import { writeRulePages } from './building/writeRulePages.mjs';
 import { writeLicenses } from './releasing/licenses.mjs';
 
 // esbuild is a Go program. By default, it spends a fifth of its time on collecting garbage.
@@ -154,4 +155,5 @@ await buildTimeline();
 await buildTimelineForEditor();
 writeLicenses('build/meta', 'dist/LICENSES.txt');
 packTemplates();
+await writeRulePages();
 installNative();

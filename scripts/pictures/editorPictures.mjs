@@ -128,13 +128,13 @@ async function stepThroughSample(workbench) {
 }
 
 export const editorPictures = {
-  'docs/concepts/steps': () => inEditor(stepThroughSample),
-  'docs/concepts/swim-lanes': () =>
+  'docs/start/steps': () => inEditor(stepThroughSample),
+  'docs/guides/swim-lanes': () =>
     inEditor(runSmallProgram, 'kitchen', (folder) => cpSync('test/fixtures/kitchen.mjs', join(folder, 'kitchen.mjs'))),
-  'docs/how-to/why': () => inEditor(askAboutTotal, 'shop', recordShop),
+  'docs/guides/why': () => inEditor(askAboutTotal, 'shop', recordShop),
   'docs/tutorials/deadlock-editor': () => inEditor(watchDeadlock, 'warehouse', (folder) => saveFiles('fix-a-server', folder)),
   'docs/tutorials/step-back': () => inEditor(stepBackToRace, 'shop', recordShop),
-  'docs/how-to/explore': () => inEditor(findFailure),
-  'docs/how-to/debugging': () => inEditor(stopAtBreakpoint),
+  'docs/guides/explore': () => inEditor(findFailure),
+  'docs/guides/debugging': () => inEditor(stopAtBreakpoint),
   'media/walkthrough-flaky': () => inEditor(showTwoEvents),
 };

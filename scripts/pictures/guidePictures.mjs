@@ -43,16 +43,16 @@ async function showFailedRequest(browser) {
 }
 
 export const guidePictures = {
-  'docs/how-to/abandoned': showAbandoned,
-  'docs/how-to/diff': showComparison,
-  'docs/how-to/exit': firstScreen(() => recordGuide('exit', ['save.mjs'])),
-  'docs/how-to/export': showExport,
-  'docs/how-to/failed': showFailedRequest,
-  'docs/how-to/hang': firstScreen(() => recordGuide('hang', ['bank.mjs'])),
-  'docs/how-to/machines': showMachines,
-  'docs/how-to/memory': firstScreen(() => recordGuide('memory', ['--level', 'full', 'prices.mjs']), 320),
-  'docs/how-to/production': firstScreen(recordFlight, 320),
-  'docs/how-to/race': firstScreen(() => recordTutorial('send-each-request-twice', 'users.ctrace')),
-  'docs/how-to/slow': firstScreen(() => recordGuide('slow', ['cart.mjs']), 380),
-  'docs/how-to/test': firstScreen(() => recordTests('test', 'cart.test.mjs')),
+  'docs/guides/abandoned': showAbandoned,
+  'docs/guides/diff': showComparison,
+  'docs/guides/exit': firstScreen(() => recordGuide('exit', ['save.mjs'])),
+  'docs/trust/export': showExport,
+  'docs/guides/failed': showFailedRequest,
+  'docs/guides/hang': firstScreen(() => recordGuide('hang', ['bank.mjs'])),
+  'docs/guides/machines': showMachines,
+  'docs/guides/memory': firstScreen(() => recordGuide('memory', ['--level', 'full', 'prices.mjs']), 320),
+  'docs/guides/production': firstScreen(recordFlight, 320),
+  'docs/guides/race': firstScreen(() => recordTutorial('send-each-request-twice', 'users.ctrace')),
+  'docs/guides/slow': firstScreen(() => recordGuide('slow', ['cart.mjs']), 380),
+  'docs/guides/test': firstScreen(() => recordTests('test', 'cart.test.mjs')),
 };

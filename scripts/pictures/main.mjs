@@ -1,7 +1,7 @@
 // Takes the pictures of the documentation from real runs, so the machine should be idle.
 //
 //   npm run pictures                               all of them
-//   npm run pictures -- docs/concepts/causes raft  only this one, and that of the template
+//   npm run pictures -- docs/start/causes raft     only this one, and that of the template
 //   npm run pictures -- --reuse raft               from the last recording in build/pictures; pictures of the editor always record
 
 import { writeFileSync } from 'node:fs';
@@ -25,7 +25,8 @@ const pictures = {
   ...tutorialPictures,
   ...walkthroughPictures,
   ...templatePictures,
-  'docs/concepts/raft': raftElection,
+  'docs/start/raft': raftElection,
+  'docs/guides/raft': raftElection,
 };
 
 const { values, positionals } = parseArgs({ options: { reuse: { type: 'boolean' } }, allowPositionals: true });

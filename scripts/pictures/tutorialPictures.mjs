@@ -41,10 +41,10 @@ async function showFlow(browser) {
 }
 
 export const tutorialPictures = {
-  'docs/how-to/flow': showFlow,
+  'docs/guides/flow': showFlow,
   'docs/tutorials/flow': showFlow,
-  'docs/how-to/broken': showBrokenElection,
-  'docs/how-to/cluster': showElection,
+  'docs/guides/broken': showBrokenElection,
+  'docs/guides/cluster': showElection,
   'docs/tutorials/broken': showBrokenElection,
   'docs/tutorials/deadlock': showDeadlock,
   'docs/tutorials/election': showElection,

@@ -1,11 +1,10 @@
 // Prepares the documents of the packaged extension: its page, its changelog, and the manual that opens in the editor.
 
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
 const page = 'media/extensionPage.md';
-/** Those who work on the project read these in the repository. */
-const forContributors = ['docs/decisions', 'docs/internals'];
+const ruleIndex = 'docs/reference/rules.md';
 /** Code is matched first, so that it stays as it is. */
 const codeOrLink = /^```.*?^```|`[^`\n]*`|(!?)\[([^[\]\n]*)\]\(([^)\s]+)\)/gms;
 
@@ -20,15 +19,23 @@ export function prepareDocuments(folder, baseUrl) {
   const published = (path) => (baseUrl === undefined ? null : `${baseUrl.replace(/\/$/, '')}/${path}`);
   /** @type {(from: string, to: string, locate: (path: string) => string | null) => void} */
   const write = (from, to, locate) => writeFileSync(join(folder, to), rewriteLinks(readFileSync(join(folder, from), 'utf8'), from, locate));
-  for (const path of forContributors) rmSync(join(folder, path), { recursive: true });
   /** @type {(path: string) => boolean} */
-  const isPackaged = (path) => /^docs\/.*\.(md|webp)$/.test(path) && !forContributors.some((own) => path.startsWith(`${own}/`));
+  const isPackaged = (path) => /^docs\/.*\.(md|webp)$/.test(path);
   const names = readdirSync(join(folder, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
   const manual = names.map((name) => `docs/${name.replaceAll('\\', '/')}`);
   for (const from of manual) write(from, from, (path) => (isPackaged(path) ? posix.relative(posix.dirname(from), path) : published(path)));
+  linkRulePages(join(folder, ruleIndex));
   // VS Code shows these two without access to the files of the extension.
   write(page, 'README.md', published);
   write('CHANGELOG.md', 'CHANGELOG.md', published);
+}
+
+/**
+ * The pages of the rules exist only after a build, so only the packaged index links to them.
+ * @param {string} file
+ */
+function linkRulePages(file) {
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/^\| `([a-z-]+)` \|/gm, '| [`$1`](../../dist/rules/$1.md) |'));
 }
 
 /**

@@ -14,6 +14,10 @@ export interface Installation {
   readonly version: () => string;
   /** The templates of new projects. */
   readonly templates: string;
+  /** The folder with a Markdown page for each rule. */
+  readonly rulePages: string;
+  /** The first page of the manual. */
+  readonly manual: string;
 }
 
 /** `folder`: the folder of the built command line. */
@@ -24,6 +28,8 @@ export function installationIn(folder: string): Installation {
     scheduler: join(folder, 'scheduler.cjs'),
     timelinePage: join(folder, 'timeline.html.br'),
     templates: join(folder, 'templates.json'),
+    rulePages: join(folder, 'rules'),
+    manual: join(folder, '..', 'docs', 'README.md'),
     version: () => (JSON.parse(readFileSync(join(folder, '..', 'package.json'), 'utf8')) as { version: string }).version,
   };
 }

@@ -1,6 +1,7 @@
-// The manual in docs/: its generated pages, which `npm run docs` updates, its list of pages, and its length.
+// The manual in docs/: its generated pages, which `npm run docs` updates, its list of pages, the form of its guides,
+// and the links that lead to it.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
@@ -17,7 +18,7 @@ const pagesIn = (...folders: readonly string[]): readonly string[] =>
   );
 
 /** What a reader reads from start to end. */
-const pages = pagesIn('tutorials', 'how-to', 'concepts', 'reference', 'internals');
+const pages = pagesIn('start', 'tutorials', 'guides', 'trust', 'reference');
 const notice = (source: string): string => `<!-- Generated from ${source} by "npm run docs". -->`;
 
 /** By the name of its export: `runSubcommand` is `run`. */
@@ -89,7 +90,7 @@ it('the page of the settings has each with its default and its values', async ()
 
 # Settings
 
-These are the settings of the [VS Code extension](editor.md). Choose **Preferences: Open Settings (UI)**, then **Extensions** and **Trace Concurrency**.
+These are the settings of the [VS Code extension](../guides/editor.md). Choose **Preferences: Open Settings (UI)**, then **Extensions** and **Trace Concurrency**.
 ${groups.map(sectionOf).join('')}`;
   await expect(page).toMatchFileSnapshot(join(root, 'docs/reference/settings.md'));
 });
@@ -98,6 +99,41 @@ it('the first page of the manual links to every other one, so each is two clicks
   expect(read('README.md')).toContain('](docs/README.md)');
   expect(pages.filter((page) => !read('docs/README.md').includes(`](${page})`))).toEqual([]);
 });
+
+it.each(pagesIn('guides'))('%s starts with an example and a picture, and ends with its limits', (page) => {
+  const [introduction = '', ...sections] = read(`docs/${page}`).split(/^## /m);
+  expect(introduction).toMatch(/^```/m);
+  expect(introduction).toMatch(/^!\[/m);
+  expect(sections.at(-1)).toMatch(/^Limits\n/);
+});
+
+it('each page and section that the product or a template names exists', () => {
+  const files = globSync(
+    [
+      '{src,webview}/**/*.{ts,json}',
+      'src/templates/*/README*.md',
+      'dist/rules/*.md',
+      'l10n/*',
+      'package*.json',
+      '.github/*/*',
+      'SECURITY.md',
+    ],
+    { cwd: root, exclude: ['**/node_modules', 'package-lock.json'] },
+  );
+  const references = files.flatMap((file) =>
+    Array.from(read(file).matchAll(/\b(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g), ([text, path = '', anchor]) => ({ file, text, path, anchor })),
+  );
+  const broken = references.filter(({ path, anchor }) => !hasSection(path, anchor));
+  expect(references.filter(({ anchor }) => anchor !== undefined).length).toBeGreaterThan(20);
+  expect(broken.map(({ file, text }) => `${file}: ${text}`)).toEqual([]);
+});
+
+/** Without an anchor, only the page must exist. */
+function hasSection(path: string, anchor: string | undefined): boolean {
+  if (!existsSync(join(root, path))) return false;
+  const headings = Array.from(read(path).matchAll(/^#+ (.*)/gm), ([, heading = '']) => heading.toLowerCase());
+  return anchor === undefined || headings.some((heading) => heading.replaceAll(/[^\w -]/g, '').replaceAll(' ', '-') === anchor);
+}
 
 it('each picture is in the folder of its page, because the preview of VS Code loads none from elsewhere', () => {
   const pictures = pages.flatMap((page) => Array.from(read(`docs/${page}`).matchAll(/!\[[^\]]*\]\(([^)]+)\)/g), ([, path = '']) => path));
@@ -113,6 +149,6 @@ it('only the page on compatibility names the commits of releases', () => {
   expect(commits).toEqual(
     expect.arrayContaining(readdirSync(join(root, 'test/fixtures/releases')).flatMap((name) => /^[\da-f]{7}/.exec(name) ?? [])),
   );
-  const documents = ['README.md', 'CHANGELOG.md', 'docs/format.md', ...[...pages, ...pagesIn('decisions')].map((page) => `docs/${page}`)];
+  const documents = ['README.md', 'CHANGELOG.md', 'docs/format.md', ...pages.map((page) => `docs/${page}`)];
   expect(documents.filter((path) => commits.some((commit) => read(path).includes(commit)))).toEqual(['docs/reference/compatibility.md']);
 });

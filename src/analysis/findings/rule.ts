@@ -12,7 +12,10 @@ export interface Rule {
   readonly name: string;
   /** The question that the rule answers. English, for its page and for code scanning. */
   readonly question: string;
-  /** What the problem means and how to solve it. English, for its page and for code scanning. */
+  /**
+   * What the problem means and how to solve it. English, for its page and for code scanning.
+   * A Markdown link leads to the manual, as `docs/guides/races.md`, or to another rule, as `deadlock.md`.
+   */
   readonly help: string;
   /** The highest severity of its findings. */
   readonly severity: Severity;

@@ -6,7 +6,7 @@ import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { StepKind } from './slice/slicer.ts';
 
-/** The first five are the kinds of anomalies. docs/reference/variables.md explains each. */
+/** The first five are the kinds of anomalies. docs/reference/output-formats.md explains each. */
 export type OriginKind = 'overwritten' | 'interleaved' | 'late' | 'overtaken' | 'shared' | 'appeared' | StepKind;
 
 export interface RelatedRow {

@@ -8,6 +8,7 @@ import { rules } from '../../analysis/rules/allRules.ts';
 import { crc32 } from '../../model/stored/crc32.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { CheckReport, ReportedFinding } from './checkReport.ts';
+import { withoutLinks } from './withoutLinks.ts';
 
 const levels: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', information: 'note' };
 
@@ -47,12 +48,13 @@ function notificationOf(missing: string): object {
 }
 
 function describeRule({ name, question, help, severity }: (typeof rules)[number]): object {
+  const text = withoutPlaceholders(withoutLinks(help));
   return {
     id: name,
     shortDescription: { text: question },
     // Code scanning allows 1,000 characters here.
-    fullDescription: { text: withoutPlaceholders(help.split('\n\n', 1)[0]!) },
-    help: { text: withoutPlaceholders(help), markdown: withoutPlaceholders(help) },
+    fullDescription: { text: text.split('\n\n', 1)[0]! },
+    help: { text, markdown: text },
     defaultConfiguration: { level: levels[severity] },
   };
 }

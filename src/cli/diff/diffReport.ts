@@ -7,7 +7,7 @@ import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { translateText } from '../../text/translate.ts';
 
-/** Fields may be added, but not removed or changed, without a new version. See docs/reference/diff.md. */
+/** Fields may be added, but not removed or changed, without a new version. See docs/reference/output-formats.md. */
 export interface DiffReport {
   readonly version: 1;
   readonly traces: Readonly<Record<RunName, string>>;

@@ -33,7 +33,7 @@ function quickFixesOf(
   const line = document.lineAt(diagnostic.range.start.line);
   const edit = new vscode.WorkspaceEdit();
   edit.insert(document.uri, line.range.start, `${line.text.slice(0, line.firstNonWhitespaceCharacterIndex)}// ${ignoreComment} ${rule}\n`);
-  const page = vscode.Uri.joinPath(extension, `docs/findings/${rule}.md`);
+  const page = vscode.Uri.joinPath(extension, `dist/rules/${rule}.md`);
   return [
     fix(show.title, { command: show }),
     fix(vscode.l10n.t('Explain {0}', rule), { command: { title: '', command: 'markdown.showPreviewToSide', arguments: [page] } }),

@@ -1,4 +1,4 @@
-// Ranks the classes and factories of a survey by the criteria in docs/reference/instances.md.
+// Ranks the classes and factories of a survey, to choose the nodes of `--instances auto`.
 
 import type { Candidate, NodeChoice, Visit } from '../../model/trace/survey.ts';
 import { findGroups, type Group, hasServer } from './groups.ts';

@@ -117,6 +117,8 @@ describe('check', () => {
     expect(tool.driver.name).toBe('Trace Concurrency');
     for (const rule of tool.driver.rules)
       expect(rule).toMatchObject({ id: expect.any(String), shortDescription: text, fullDescription: text, help: text });
+    // A viewer would resolve a link against the repository of the program.
+    expect(JSON.stringify(tool.driver.rules)).not.toMatch(/\]\([^)]*\.md/);
     for (const result of results) {
       expect(tool.driver.rules[result.ruleIndex].id).toBe(result.ruleId);
       expect(result).toMatchObject({
@@ -218,5 +220,7 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
 
 it('explain lists the rules, and describes one', async () => {
   expect((await runCliHere(makeFolder(), 'explain')).stdout).toMatch(/^test-failed +Which tests failed or hung\?$/m);
-  expect((await runCliHere(makeFolder(), 'explain', 'test-failed')).stdout).toContain('// trace-concurrency-ignore test-failed');
+  const { stdout } = await runCliHere(makeFolder(), 'explain', 'deadlock');
+  expect(stdout).toMatch(/^Wrong\n\n {2}\S.*^Corrected\n.*^ {2}\/\/ trace-concurrency-ignore deadlock$/ms);
+  expect(stdout).toContain('(manual: docs/guides/hangs-and-leaks.md#locks)');
 });

@@ -51,10 +51,10 @@ describe('after an installation into a running window', () => {
     await workbench.command('Trace Concurrency: Open Manual');
     const manual = await workbench.timeline('h1:has-text("The manual of Trace Concurrency")');
     await workbench.takeScreenshot('manual');
-    await manual.getByRole('link', { name: 'Reading the timeline' }).click();
-    const next = await workbench.timeline('h1:has-text("Reading the timeline")');
+    await manual.getByRole('link', { name: 'Reading a run' }).click();
+    const next = await workbench.timeline('h1:has-text("Reading a run")');
     const loaded = () => next.locator('img').evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth > 0));
-    await expect.poll(loaded).toEqual([true, true, true]);
+    await expect.poll(loaded).toEqual([true, true, true, true]);
     await workbench.takeScreenshot('manual-picture');
   });
 });

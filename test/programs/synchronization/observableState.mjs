@@ -19,7 +19,7 @@ say(Object.keys(Atomics), Reflect.ownKeys(Promise).map(String).join());
 
 const failing = (...bodies) => {
   for (const body of bodies) {
-    // Otherwise, V8 names it after an unrelated assignment below: see docs/reference/differences.md.
+    // Otherwise, V8 names it after an unrelated assignment below: see docs/trust/known-differences.md.
     Object.defineProperty(body, 'name', { value: 'body' });
     try {
       say('returned', body());

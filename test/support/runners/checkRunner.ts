@@ -22,11 +22,11 @@ const featureTests = ['fakes a year', 'keeps the text of a function', 'overlaps 
 );
 /** Without the variables of the runner that runs this code. */
 export const env = { PATH: process.env.PATH, HOME: process.env.HOME, XDG_CACHE_HOME: process.env.XDG_CACHE_HOME, NO_COLOR: '1' };
-/** These depend on which other timers exist, including that of the tracer: see docs/reference/differences.md. */
+/** These depend on which other timers exist, including that of the tracer: see docs/trust/known-differences.md. */
 const timerFrame = /\b(?:runNextTicks|listOnTimeout|processTimers) \(?node:internal/;
 /** On a slow machine, Vitest prints advice below the duration. */
 const speedHints = /^ +Duration .*(?:\n(?: .*)?$)*/m;
-/** The call in the header does not start its line, so `node --test` reports another column: see docs/reference/differences.md. */
+/** The call in the header does not start its line, so `node --test` reports another column: see docs/trust/known-differences.md. */
 const columnInHeader = /(?<=^test at shop\.test\.ts:1):\d+$/;
 const dayNs = 24 * 3600e9;
 

@@ -14,7 +14,8 @@ const { prepareDocuments } = (await import(pathToFileURL(join(root, 'scripts/rel
 let copy: string;
 beforeEach(() => {
   copy = mkdtempSync(join(tmpdir(), 'documents-'));
-  for (const name of ['docs', 'media', 'README.md', 'CHANGELOG.md']) cpSync(join(root, name), join(copy, name), { recursive: true });
+  for (const name of ['docs', 'dist/rules', 'media', 'README.md', 'CHANGELOG.md'])
+    cpSync(join(root, name), join(copy, name), { recursive: true });
 });
 afterEach(() => rmSync(copy, { recursive: true }));
 
@@ -26,7 +27,7 @@ const linksOf = (file: string): readonly string[] =>
     ([, target]) => target,
   );
 
-it('without an address, the page and the changelog have no links, and those of the manual stay within it', () => {
+it('without an address, the page and the changelog have no links, and those of the manual lead to it or to the pages of the rules', () => {
   prepareDocuments(copy);
   expect(readFileSync(join(copy, 'README.md'), 'utf8')).toContain('Run the Sample');
   expect(['README.md', 'CHANGELOG.md'].flatMap(linksOf)).toEqual([]);
@@ -35,14 +36,14 @@ it('without an address, the page and the changelog have no links, and those of t
     linksOf(join('docs', name)).flatMap((target) => (target.startsWith('https:') ? [] : join('docs', dirname(name), target))),
   );
   expect(targets.length).toBeGreaterThan(100);
-  expect(pages.filter((name) => /^(decisions|internals)/.test(name))).toEqual([]);
-  expect(targets.filter((target) => !target.startsWith('docs') || !existsSync(join(copy, target)))).toEqual([]);
+  expect(targets).toContain(join('dist', 'rules', 'deadlock.md'));
+  expect(targets.filter((target) => !/^(docs|dist)/.test(target) || !existsSync(join(copy, target)))).toEqual([]);
 });
 
 it('with an address, the page has a picture and links, to files of the repository', () => {
   prepareDocuments(copy, 'https://example.test/files/');
   const paths = linksOf('README.md').map((link) => link.replace('https://example.test/files/', ''));
-  expect(paths).toEqual(expect.arrayContaining(['docs/concepts/swim-lanes.webp', 'docs/README.md']));
+  expect(paths).toEqual(expect.arrayContaining(['docs/guides/swim-lanes.webp', 'docs/README.md']));
   expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 

@@ -30,7 +30,7 @@ export const behindBlockingCommand: Rule = {
   help: [
     'Redis replies to the commands of a connection in order. While one such as `BLPOP`, `BZPOPMIN` or `XREAD BLOCK` waits for data, it reads no further command from that connection. If the command behind it is the one that would supply the data, both wait forever.',
     'Give each blocking command a connection of its own, for example with `duplicate()`.',
-    `The rule works [with any client](../reference/services.md). It warns about a delay from ${thresholds.minDelayNs.text} on, and reports an error if the command has had no response for a second at the end.`,
+    `The rule works [with any client](docs/guides/slow.md#databases-and-http-calls). It warns about a delay from ${thresholds.minDelayNs.text} on, and reports an error if the command has had no response for a second at the end.`,
     'A reply can also be delayed by a busy thread. So the delay ends at the last time at which the thread certainly polled its sockets and found no reply. On a busy thread, that understates it by a few turns of the event loop, plus up to about 30 ms at level `full` or 200 ms at `watch`. If the thread was idle at first and then became busy, `watch` can miss up to an eighth of the delay instead.',
     'The rule is silent for `QUIT`, for a pipeline that contains both commands, and for the commands that a client sends by itself. It also does not warn if the server runs on the same thread, as a mock does, and that thread was busy for most of the delay: the trace cannot tell whether such a server was blocked or had no time to reply.',
   ].join('\n\n'),

@@ -19,8 +19,8 @@ export const continuesAfterTimeout: Rule = {
   help: [
     'A caller gives up when its timeout fires, its signal is aborted, its client disconnects, its job expires, or the program shuts down. None of these stops the calls that work for it. The rule follows those calls from that moment.',
     'It warns if they go on and have an effect: they write to a database or a file, send a request, or run concurrently with their own retry. It also warns if a shutdown cuts them short, at the line that closed what they used. If they go on without an effect, or the caller still has to wait for them, it informs you of the wait that was not cancelled, also inside a package.',
-    'Work that ends promptly, cleans up, was started in the background, or is awaited by another call is no finding. Neither is what happens during a passing test. [Abandoned work](../reference/abandoned-work.md) has the definitions.',
-    'Pass an `AbortSignal` to each wait, and check it before each write. Give work that must finish an idempotency key. At a shutdown, wait for the work in progress before you close anything. See [Work goes on after a timeout or a disconnect](../how-to/work-goes-on.md).',
+    'Work that ends promptly, cleans up, was started in the background, or is awaited by another call is no finding. Neither is what happens during a passing test.',
+    'Pass an `AbortSignal` to each wait, and check it before each write. Give work that must finish an idempotency key. At a shutdown, wait for the work in progress before you close anything. See [the guide to errors](docs/guides/errors.md#work-that-continues-after-a-timeout).',
     'If a package calls a worker synchronously and its `Atomics.wait` times out, the rule informs you of a late reply that was read only after the next request.',
   ].join('\n\n'),
   severity: 'warning',

@@ -13,7 +13,7 @@ export const invariantViolated: Rule = {
   name: 'invariant-violated',
   question: 'Do the states of the nodes break an invariant?',
   help: [
-    'A function of your [file of invariants](../reference/invariants.md) has returned false for the states that the nodes have published. The finding is at the change that completed the earliest such cut, and opens the Messages view there.',
+    'A function of your [file of invariants](docs/reference/annotations.md#invariants) has returned false for the states that the nodes have published. The finding is at the change that completed the earliest such cut, and opens the Messages view there.',
     'It is an error if the nodes had these states at the same time in this run. It is a warning if they could have had them in another order of the same events, because no message orders them. That is not a bug if the algorithm relies on clocks, as leases do, or on files, databases or shared memory.',
     'The rule runs only with `check --invariants FILE`, or in VS Code.',
     'A run of `explore --faults` needs no file, because its trace has its verdict. The rule then also reports a command that has failed, and a cluster that has not finished after its faults.',

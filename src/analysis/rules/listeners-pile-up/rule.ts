@@ -28,7 +28,7 @@ export const listenersPileUp: Rule = {
   help: [
     'A listener stays on its emitter or `AbortSignal` until it is removed, and keeps all that its function refers to. If each call or request adds one to an object that lives longer, memory grows, and each event runs the listeners of all earlier calls.',
     'Remove the listener in a `finally` block, or add it once, outside of the function.',
-    `The rule reports an event with at least ${thresholds.minListeners.text} listeners at the end, if their number never fell and one line has added them over time. For example, each request adds one, and has ended before the next recorded request begins. It is silent for listeners that are added together, as for a list of subscribers. Other long lists are shown under [what is left](../reference/what-is-left.md).`,
+    `The rule reports an event with at least ${thresholds.minListeners.text} listeners at the end, if their number never fell and one line has added them over time. For example, each request adds one, and has ended before the next recorded request begins. It is silent for listeners that are added together, as for a list of subscribers. Other long lists are shown under [what is left](docs/guides/hangs-and-leaks.md#what-is-left).`,
   ].join('\n\n'),
   severity: 'warning',
   thresholds,

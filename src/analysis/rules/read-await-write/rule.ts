@@ -17,7 +17,7 @@ export const readAwaitWrite: Rule = {
     'Read and write without an `await` in between, or hold a lock around both. In a cache, store the promise instead of its result.',
     'A race is an error if the trace shows its harm, such as a lost update, a row that was inserted twice, or a stock below zero. It is a warning if the harm depends on the rest of the program, as when two calls pass one check and do the same work.',
     'The rule reports only calls that overlapped in this run. The overlap may have done no harm this time, as when the other call has added 1 and subtracted it again. The rule is silent if the function checks shared state again after the `await`. In a plain run, it needs both accesses in one function, its callbacks, or a short helper or middleware of the same file. It does not see objects behind getters and proxies.',
-    'In Postgres, MySQL, SQLite, MongoDB and Redis, the rule [compares the statements themselves](../reference/databases.md).',
+    'In Postgres, MySQL, SQLite, MongoDB and Redis, the rule [compares the statements themselves](docs/guides/races.md#races-in-databases).',
     'With `--variables`, the rule also follows the values themselves, through any helpers and files.',
     'In a plain run, names matter in two cases. The methods of a store are recognized by their verbs, such as `find`, `save` and `insert`. And a call may continue with the value of another call if a name such as `lastError`, `nextId` or `update` says that the newest one counts.',
   ].join('\n\n'),

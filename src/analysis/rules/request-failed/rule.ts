@@ -27,7 +27,7 @@ export const requestFailed: Rule = {
     'In a request, an error counts only if your code left it to the framework, or if the code that caught it set the status. Otherwise the finding says that no error is known. It is then at the handler, and lists the commands that failed and the errors that were handled during the request. These may or may not be the cause.',
     'Errors from one line are one finding if they have the same class, code and status, and their messages differ only in ids and numbers. A line has at most five findings, and the last of them counts all rarer errors. If a request failed right after its call to another traced server had failed, the finding shows the first error, and lists the calling request as a related location.',
     'An outgoing call outside of any request or test is reported if its last attempt got such a status from a server that is not traced. A call without a response throws an error instead, which is no finding if your code handles it.',
-    'The finding is information if a passing test provoked it. See [Why did this respond with 500?](../how-to/a-request-failed.md)',
+    'The finding is information if a passing test provoked it. See [the guide to errors](docs/guides/errors.md).',
   ].join('\n\n'),
   severity: 'warning',
   suggestion: null,

@@ -26,7 +26,7 @@ export const sharedTransaction: Rule = {
   help: [
     'A transaction belongs to a connection, not to a function. If concurrent calls use one client, their statements become one transaction: the first `COMMIT` commits the work of all, and the first `ROLLBACK` undoes it. If a function sends `BEGIN` to a pool, its other statements can get other connections, and are not part of the transaction.',
     'Check out a connection for each transaction, and send all of its statements there.',
-    'The rule reports a `BEGIN` inside the transaction of a function that still runs, a write of another call that was rolled back with it, and a `COMMIT` or `ROLLBACK` that reached another connection. It reads them from the bytes of Postgres, MySQL and Redis, [with any client](../reference/services.md). It is silent for savepoints, for a shared client without transactions, and for a test that rolls back what it has caused.',
+    'The rule reports a `BEGIN` inside the transaction of a function that still runs, a write of another call that was rolled back with it, and a `COMMIT` or `ROLLBACK` that reached another connection. It reads them from the bytes of Postgres, MySQL and Redis, [with any client](docs/guides/slow.md#databases-and-http-calls). It is silent for savepoints, for a shared client without transactions, and for a test that rolls back what it has caused.',
   ].join('\n\n'),
   severity: 'error',
   recursWith: 'overlap',

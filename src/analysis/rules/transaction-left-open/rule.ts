@@ -26,7 +26,7 @@ export const transactionLeftOpen: Rule = {
   help: [
     'A function began a transaction, and then returned or threw an error without ending it. The transaction keeps its locks, and its changes are lost when the connection closes. If the connection stays checked out, the pool runs dry. If it goes back to the pool, the next caller works inside the old transaction.',
     'End the transaction on every path: commit in a `try` block, roll back in its `catch`, and release the connection in `finally`. Or use the function of your library that takes a callback, which does all that.',
-    'The rule reads the state of each connection from the replies of Postgres, MySQL and Redis, [with any client](../reference/services.md). It is silent if another function ends the transaction, if the program closes the connection after an error, and if nothing was written and no other call was affected. It is also silent if no function awaits the start of the transaction, because its owner is then unknown. It does not see the transactions of MongoDB.',
+    'The rule reads the state of each connection from the replies of Postgres, MySQL and Redis, [with any client](docs/guides/slow.md#databases-and-http-calls). It is silent if another function ends the transaction, if the program closes the connection after an error, and if nothing was written and no other call was affected. It is also silent if no function awaits the start of the transaction, because its owner is then unknown. It does not see the transactions of MongoDB.',
   ].join('\n\n'),
   severity: 'error',
   needs: 'all records',

@@ -13,7 +13,7 @@ export const unhandledRejection: Rule = {
   help: [
     'A promise was rejected, and no code was waiting for it or had added a `catch` handler. By default, Node.js then ends the process.',
     'The finding shows where the error was created. Its related locations lead back through the callers and emitters on the stack, and through the timers, ticks and async functions that started the work.',
-    'A failed assertion needs no handler. It means that [a result is wrong](../how-to/the-result-is-wrong.md).',
+    'A failed assertion needs no handler. It means that [a result is wrong](docs/guides/values.md#other-causes-of-a-wrong-result).',
     'Its severity is lowered in the same cases as for `uncaught-exception`, such as a run that succeeded anyway.',
   ].join('\n\n'),
   severity: 'error',

@@ -1,4 +1,4 @@
-// Decides who has sent the values with which other code calls a node. docs/reference/instances.md has the same list of rules.
+// Decides who has sent the values with which other code calls a node.
 
 import { contains, includes, isData, someIn, someValue } from './contents.ts';
 import { isBuilt, isKept, isProven } from './copies.ts';
