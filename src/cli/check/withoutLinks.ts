@@ -3,7 +3,7 @@
 const linkToManual = /\[([^[\]]+)\]\((?:\.\.\/)*(docs\/[^)]+)\)/g;
 const linkToRule = /\[([^[\]]+)\]\(([a-z-]+)\.md\)/g;
 
-/** `[locks](docs/a.md#b)` becomes `locks (manual: docs/a.md#b)`, and `[a cycle](deadlock.md)` becomes `a cycle (rule deadlock)`. */
+/** `[locks](PATH)` becomes `locks (manual: PATH)`, and `[a cycle](deadlock.md)` becomes `a cycle (rule deadlock)`. */
 export function withoutLinks(markdown: string): string {
   return markdown
     .replaceAll(linkToManual, '$1 (manual: $2)')
