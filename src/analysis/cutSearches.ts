@@ -8,7 +8,10 @@ const withLimitReached = new WeakSet<Trace>();
 
 /** `subjects`: what there were too many of, in the plural, such as `failed calls`. */
 export function noteCutSearch(trace: Trace, subjects: string): void {
-  noteLimit(trace, `There were too many ${subjects} to check all, so a finding may be missing, or lack a line.`);
+  noteLimit(
+    trace,
+    `There were too many ${subjects} to check all, so a finding about them may be missing. To check all, record a shorter run.`,
+  );
 }
 
 /** For a limit with a sentence of its own. */

@@ -9,10 +9,11 @@ import { readVariables } from '../../host/options/readRecording.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { attempt } from '../../model/attempt.ts';
 import { isStop } from '../../model/contract/launch.ts';
-import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
+import { countRecords } from '../../model/stored/recordedRun.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { endOfRun, endWithAtLeast, maxLoadedRecords } from '../../model/trace/excerpt.ts';
-import type { TraceHeader } from '../../model/trace/trace.ts';
+import type { Trace, TraceHeader } from '../../model/trace/trace.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedText } from '../../report/missing.ts';
@@ -31,7 +32,7 @@ import { flowLines } from './flowLines.ts';
 import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 
-/** Takes about two seconds. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
+/** Takes about two seconds. Of longer runs, the end is searched first, so that the shell comes back soon if there is nothing to count. */
 const maxWholeRecords = 2_000_000;
 const minEndRecords = 1_000_000;
 const maxFindings = 5;
@@ -55,12 +56,7 @@ export function reportRun(
   stream: NodeJS.WriteStream,
   options?: ParsedOptions,
 ): void {
-  const choosePart = (run: RecordedRun): RecordedRun => {
-    const isWhole = options?.flags.has('deep') || countRecords(run) <= maxWholeRecords;
-    return endOfRun(isWhole ? run : endWithAtLeast(run, minEndRecords), maxLoadedRecords);
-  };
-  const { trace, damage } = loadTrace(result.trace, choosePart);
-  const report = createCheckReport(trace, damage, { isBrief: true });
+  const { trace, report } = searchRun(result.trace, options?.flags.has('deep') === true);
   const { header } = trace;
   const gaps = [
     ...header.gaps,
@@ -126,6 +122,24 @@ export function reportRun(
   stream.write(`\n${lines.join('\n')}\n`);
 }
 
+/** Searches the whole run, unless it is long and its end has no findings or requests, whose counts would be too low. */
+function searchRun(path: string, needsWhole: boolean): { readonly trace: Trace; readonly report: CheckReport } {
+  let isShortened = false;
+  const { trace, damage } = loadTrace(path, (run) => {
+    isShortened = !needsWhole && countRecords(run) > maxWholeRecords;
+    return endOfRun(isShortened ? endWithAtLeast(run, minEndRecords) : run, maxLoadedRecords);
+  });
+  if (isShortened && hasRequests(trace)) return searchRun(path, true);
+
+  const report = createCheckReport(trace, damage, { isBrief: true });
+  return isShortened && report.findings.length > 0 ? searchRun(path, true) : { trace, report };
+}
+
+function hasRequests({ spans }: Trace): boolean {
+  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]!] === 'request') return true;
+  return false;
+}
+
 /** Undefined if an option rules `--deep` out. Secrets are masked, because reports get into logs. */
 function argumentsToRepeat(options: ParsedOptions): readonly string[] | undefined {
   const isAllowed = attempt(() => readVariables({ ...options, flags: new Set([...options.flags, 'deep']) }));
@@ -141,9 +155,7 @@ function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width 
 function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextStyle): readonly string[] {
   if (excerpt === null) return [];
   const length = formatDuration(excerpt.toNs - excerpt.fromNs);
-  return [
-    colors.dim(`${indent}Only the last ${length} were searched for problems and pending work. For more: trace-concurrency check ${trace}`),
-  ];
+  return [colors.dim(`${indent}Only the last ${length} were searched and counted. For more: trace-concurrency check ${trace}`)];
 }
 
 /** The first findings that fit into `maxLines`, at least {@link minFindings}. The `wrappedLines` of the outcome take the room of one. */

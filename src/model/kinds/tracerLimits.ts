@@ -1,9 +1,9 @@
 // The limits at which the tracer leaves something out. The position of a name is its code in files.
 
 export const tracerLimits = [
-  'objects', // an emitter, stream, handle or timer was not followed
-  'events', // an event was not followed, because its emitter has too many different ones
-  'lines', // an object is open or blocked, or an event was missed, but its stack was not read
+  'objects', // a stream, handle or timer was not followed, because too many were open
+  'events', // a listener was not checked, because its emitter has too many different events
+  'lines', // an object is blocked, or a call is suspicious, but no stack shows whether user code is behind it
   'accesses', // an access of shared state or of an async context was not checked
   'callbacks', // a skipped callback or a flag was not followed
   'locks', // a use of a lock has no record

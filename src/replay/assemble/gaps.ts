@@ -47,7 +47,7 @@ export function hasLostDetail(manifest: RunManifest, threads: readonly KnownThre
   const hasLeftFullDetail = manifest.level !== 'watch' && replays.some(({ levels }) => levels.level !== 'full');
   const hasGap = replays.some(({ gaps }) => gaps.list.some(({ reason }) => !gapDescriptions[reason].isChosen));
   const hasMissingParts = manifest.expired !== undefined || (manifest.pullProblems ?? []).length > 0;
-  const hasUntracedProcess = untraced.some(({ isProven, reason }) => isProven && reason !== 'watcher' && reason !== 'otherRun');
+  const hasUntracedProcess = untraced.some(({ isProven, reason }) => isProven && reason === undefined);
   const hasReachedLimit = describeLimits(replays.map(({ node }) => node.refusals)).length > 0;
   return hasLeftFullDetail || hasGap || hasMissingParts || hasUntracedProcess || hasReachedLimit;
 }
@@ -121,7 +121,7 @@ export function describeGaps(
   const expiredSamples = samplers[0]?.gaps.byReason.get('expired');
   if (expiredSamples !== undefined)
     gaps.push(`CPU usage and memory before ${seconds(expiredSamples.toNs)} were ${gapDescriptions.expired.text}.`);
-  const missing = untraced.filter(({ reason }) => reason !== 'watcher');
+  const missing = untraced.filter(({ reason }) => reason !== 'watcher' && reason !== 'stoppedEarly');
   gaps.push(...missing.slice(0, maxGaps).map(describeUntraced));
   gaps.push(...describeLimits(threads.map(({ replay }) => replay.node.refusals)));
   const notes = [...new Set(threads.flatMap(({ replay }) => [...replay.notes]))];

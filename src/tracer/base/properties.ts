@@ -1,6 +1,9 @@
 // Reads the objects of the program and of Node.js without running a getter or a trap of the program.
 
-import { getOwnPropertyDescriptor, getOwnPropertySymbols, getPrototypeOf, isProxy } from './intrinsics.ts';
+import { createObject, getOwnPropertyDescriptor, getOwnPropertySymbols, getPrototypeOf, hasOwn, isProxy } from './intrinsics.ts';
+
+/** By description. Listing the symbols of a socket is slow, and is needed for each request. */
+const lastSymbols: Record<string, symbol | undefined> = createObject(null);
 
 export function isObject(value: unknown): value is object {
   return typeof value === 'function' || (typeof value === 'object' && value !== null);
@@ -14,8 +17,15 @@ export function dataProperty(owner: unknown, name: PropertyKey): unknown {
 
 /** Finds an own symbol by its description. Node.js uses such symbols for internal state. */
 export function symbolOf(owner: object, description: string): symbol | undefined {
+  const last = lastSymbols[description];
+  if (last !== undefined && hasOwn(owner, last)) return last;
+
   const symbols = getOwnPropertySymbols(owner);
-  for (let at = 0; at < symbols.length; at++) if (symbols[at]!.description === description) return symbols[at];
+  for (let at = 0; at < symbols.length; at++) {
+    if (symbols[at]!.description !== description) continue;
+    lastSymbols[description] = symbols[at];
+    return symbols[at];
+  }
   return undefined;
 }
 

@@ -10,16 +10,18 @@ import { closed } from './states.ts';
 import { type Family, familyOf } from './streamStates.ts';
 
 /** New streams are held until their state is read, so this limits the memory that a long callback can tie up. */
-const maxNewStreams = 200;
-const releaseInterval = 25;
+const maxNewStreams = 2000;
+const minReleaseInterval = 25;
 
 export class EmitterClass {
   /** Undefined if the instances are no streams. */
   readonly family: Family | undefined;
   /** Whether JavaScript completes its writes. For a socket, the peer decides when they do. */
   readonly hasOwnWrites: boolean;
-  /** A server follows only a sample of its requests once it has had many. */
-  readonly admission: Budget = new Budget(2000, 50e6);
+  /** Whether the instances are streams or HTTP messages. */
+  readonly carriesData: boolean;
+  /** All instances are checked for findings. Once there have been many, only a sample gets the details that explain them. */
+  readonly sample: Budget = new Budget(2000, 50e6);
   /** The shares of the stacks of its constructor and, by name, of its methods, listeners and events. */
   readonly created: Share = new Share();
   readonly called: Shares = new Shares('small');
@@ -27,27 +29,29 @@ export class EmitterClass {
   readonly emitted: Shares = new Shares('small');
   readonly missed: Shares = new Shares('large');
 
-  readonly #carriesData: boolean;
   readonly #newStreams: Resource[] = [];
-  #added = 0;
+  #untilRelease = minReleaseInterval;
 
   constructor(prototype: object) {
     this.family = familyOf(prototype);
-    this.#carriesData = definerOf(prototype, 'pipe') !== undefined;
+    this.carriesData = definerOf(prototype, 'pipe') !== undefined;
     this.hasOwnWrites = definerOf(prototype, 'write') !== undefined && definerOf(prototype, 'setTimeout') === undefined;
   }
 
-  /** An emitter that closes makes room. A stream has had its cost by then, so for streams the admission is a rate. */
+  /** An emitter that closes makes room. A stream has had its cost by then, so for streams the sample is a rate. */
   noteClose(): void {
-    if (!this.#carriesData) this.admission.giveBack();
+    if (!this.carriesData) this.sample.giveBack();
   }
 
   /** Streams that have been read or have ended make room. @returns whether there was room */
   holdNewStream(resource: Resource, stream: object): boolean {
     const streams = this.#newStreams;
     const isOutdated = streams.length === maxNewStreams && !awaitsFirstReading(streams[0]!);
-    if (++this.#added % releaseInterval === 0 || isOutdated) retain(streams, (each) => this.#isStillNew(each));
-    if (streams.length === maxNewStreams) return refuse('objects') ?? false;
+    if (--this.#untilRelease <= 0 || isOutdated) {
+      retain(streams, (each) => this.#isStillNew(each));
+      this.#untilRelease = minReleaseInterval + streams.length / 8;
+    }
+    if (streams.length === maxNewStreams) return refuse(this.hasOwnWrites ? 'objects' : 'details') ?? false;
     streams[streams.length] = resource;
     resource.held = stream;
     return true;

@@ -26,7 +26,7 @@ export class ErrorSites {
     const key = `${file}:${line}:${column}${call}${calledPackage}`;
     const known = this.#sites.get(key);
     if (known !== undefined) return known;
-    if (!hasRoom(this.#sites, maxSites, 'lines')) return 0;
+    if (!hasRoom(this.#sites, maxSites, 'details')) return 0;
     const isSkipped = this.#recorder.withoutRecording(() => skipFiles.has(file));
     const site = this.#recorder.sourceFile(file, [
       { kind: codeOf(siteKinds, 'error'), name: call || name, line, column, calledPackage, isSkipped },

@@ -53,9 +53,9 @@ export class Registry {
     return resource;
   }
 
-  /** As {@link add}, within a budget. */
+  /** As {@link add}, within a budget. Use it only where no finding depends on the subject. */
   admit(subject: object, admission: Budget): Resource | undefined {
-    return this.of(subject) ?? (admission.take(this.#clock.time) ? this.add(subject) : refuse('objects'));
+    return this.of(subject) ?? (admission.take(this.#clock.time) ? this.add(subject) : refuse('details'));
   }
 
   /** @returns whether there was room. Amortized O(1). */

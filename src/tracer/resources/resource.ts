@@ -47,6 +47,8 @@ export class Resource {
   readonly id: number;
   /** Undefined unless it has been followed since its constructor. */
   createdNs: number | undefined;
+  /** False for an emitter beyond the sample of its class. It is checked for findings, but its calls and events are not published. */
+  isSampled = true;
   /** Where it was created, where it was last piped into, and where a response was first written to and ended. */
   origin: UserFrames;
   piped: UserFrames;
@@ -62,6 +64,8 @@ export class Resource {
   listenerLists: ByEvent<Resource> | undefined;
   /** Null once the event has had a listener. */
   unheard: ByEvent<Unheard | null> | undefined;
+  /** Whether `unheard` was full when another event came. */
+  hasUnlistedEvents = false;
   /** The subject, from its creation or a use until its state is read. The collector would otherwise leave an outdated state. */
   held: object | undefined;
   /** Whether it was let go before its state was first read, because it had ended. */

@@ -14,9 +14,6 @@ import { type Share, Shares, StackBudget } from './stackBudget.ts';
 /** The innermost frames in user code. They are undefined if the budget has refused the stack, and empty if it has no user code. */
 export type UserFrames = readonly Frame[] | undefined;
 
-/** It stands for a refused stack where undefined means that none was asked for. */
-export const refusedFrames: readonly Frame[] = [];
-
 /** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
 const costWithoutUserCode = 4;
 const maxSkippedFrames = 32;
@@ -62,7 +59,7 @@ export class UserStacks {
   /** Like {@link currentSite}, but goes on to the first caller outside the files of `skipFiles`, if there is one. */
   senderSite(share: Share | string, depth = 0): number {
     if (!skipFiles.isInUse) return this.currentSite(share, depth);
-    const frames = this.capture(this.#shareOf(share), depth + maxSkippedFrames) ?? refusedFrames;
+    const frames = this.capture(this.#shareOf(share), depth + maxSkippedFrames) ?? [];
     for (let at = depth; at < frames.length; at++) if (!this.#isSkipped(frames[at]!)) return this.siteOf(frames[at]);
     return this.siteOf(frames[depth] ?? frames[frames.length - 1]);
   }

@@ -27,11 +27,13 @@ export const emitterSource: Feature = {
         if (!isObject(emitter)) return;
         const type = classOf(emitter);
         if (!recorder.isFollowing) return;
-        const resource = registry.admit(emitter, type.admission);
+        const resource = registry.add(emitter);
         // The constructor of a duplex stream can call it once for each side.
-        if (resource?.createdNs !== undefined) return;
-        if (resource !== undefined) resource.createdNs = recorder.clock.time;
-        if (resource === undefined || type.family === undefined) return void created.publish(resource, emitter, type);
+        if (resource.createdNs !== undefined) return;
+        resource.createdNs = recorder.clock.time;
+        resource.isSampled = type.sample.take(resource.createdNs);
+        const isWatched = type.family !== undefined && (resource.isSampled || type.hasOwnWrites);
+        if (!isWatched) return void created.publish(resource, emitter, type);
         const hasRoom = type.holdNewStream(resource, emitter);
         if (hasRoom) resource.origin = stacks.capture(type.created, 2);
         created.publish(hasRoom ? resource : undefined, emitter, type);
@@ -40,6 +42,7 @@ export const emitterSource: Feature = {
     subscribe(name, 'child_process', ({ process: child }) => {
       const resource = registry.of(child);
       if (resource === undefined) return;
+      resource.isSampled = true;
       resource.origin = stacks.capture(classOf(child as object).created, 2);
       topicOf('childCreated').publish(resource, child as object);
     });
@@ -54,8 +57,9 @@ function observeEvents(prototype: object, registry: Registry): void {
     raisesLimit: true,
     before(emitter, args) {
       const resource = registry.of(emitter);
-      if (args[0] === 'close' && resource?.createdNs !== undefined) classOf(emitter).noteClose();
-      if (resource !== undefined && typeof args[0] === 'string') emitting.publish(resource, emitter, args[0], args);
+      if (!resource?.isSampled) return;
+      if (args[0] === 'close' && resource.createdNs !== undefined) classOf(emitter).noteClose();
+      if (typeof args[0] === 'string') emitting.publish(resource, emitter, args[0], args);
     },
     after(emitter, args, wasHeard) {
       const resource = wasHeard === false ? registry.of(emitter) : undefined;

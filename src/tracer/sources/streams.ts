@@ -48,7 +48,7 @@ function createObservers({ recorder, registry, contract }: Tracer): Record<Event
     needsFullDetail: method !== 'write',
     before(subject, args) {
       const resource = recorder.isFollowing ? registry.of(subject) : undefined;
-      if (resource !== undefined) calling.publish(resource, subject, method, args);
+      if (resource?.isSampled) calling.publish(resource, subject, method, args);
     },
   });
   const onFull = (stream: object, side: Side): void => {

@@ -1,4 +1,4 @@
-// The example of each rule keeps its finding behind 10,000 harmless objects of its kind, or the report names the limit that hides it.
+// The example of each rule keeps its finding behind 10,000 harmless objects of its kind.
 
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -27,13 +27,6 @@ const rulesByCrowd = {
   tests: ['test-failed'],
 };
 
-/** Only these rules may lose their finding, and only to this limit. */
-const allowedLimits = {
-  'close-waits': 'lines to find from stacks',
-  'never-settled': 'emitters, streams and handles',
-  'overlapping-writes': 'accesses of files',
-};
-
 export async function* soak() {
   const copy = makeFolder();
   for (const name of ['locks', 'rules', 'crowds.ts']) cpSync(join(programs, name), join(copy, name), { recursive: true });
@@ -59,10 +52,11 @@ async function checkBehindCrowd(program, folder) {
   writeFileSync(join(folder, program), `${sourceBehindCrowd(program)}import './crowd.ts';`);
   const trace = await freshTrace(program, { folder });
   const findings = collectFindings(trace).filter((each) => each.rule === rule);
+  // Without the stack of the write, the finding is at the handler, one line above.
+  const lineOffsets = rule === 'close-waits' ? [0, 1] : [0];
+  const isAnnounced = (line) => announcedIn(program).some((text) => text.startsWith(`${line}: ${rule}:`));
   const isKept = findings.some(
-    ({ location }) =>
-      location?.file.endsWith('example.ts') && announcedIn(program).some((text) => text.startsWith(`${location.line}: ${rule}:`)),
+    ({ location }) => location?.file.endsWith('example.ts') && lineOffsets.some((offset) => isAnnounced(location.line + offset)),
   );
-  const limit = trace.header.gaps.find((text) => rule in allowedLimits && text.includes(allowedLimits[rule]));
-  return { text: `${rule} behind ${crowd}: ${isKept ? 'found' : (limit ?? 'missed')}`, hasPassed: isKept || limit !== undefined };
+  return { text: `${rule} behind ${crowd}: ${isKept ? 'found' : 'missed'}`, hasPassed: isKept };
 }

@@ -33,7 +33,7 @@ export const workOrigins: Feature = {
       callStarted: record,
       emitterClassAdded: (_prototype, type) => budgets.set(type, new Budget(10, 1e9)),
       emitterCreated(resource, _emitter, type) {
-        if (resource !== undefined && budgets.get(type)?.take(recorder.clock.time)) stacksLeft = maxStacks;
+        if (resource?.isSampled && budgets.get(type)?.take(recorder.clock.time)) stacksLeft = maxStacks;
       },
     };
   },

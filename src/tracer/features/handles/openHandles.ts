@@ -2,7 +2,7 @@
 
 import type { HandleKind } from '../../../model/kinds/handleKinds.ts';
 import type { Part } from '../../base/guard.ts';
-import { countLackingLine, refuse } from '../../base/refusals.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { type Handle, remotePortOf, stateOf } from '../../resources/handleState.ts';
 import { type Moment, Resource, type Watch } from '../../resources/resource.ts';
@@ -32,11 +32,10 @@ class Member implements Watch {
   readonly part: Part = 'handles';
   readonly #handles: OpenHandles;
   readonly #kind: HandleKind;
-  /** Undefined if the budget for stacks has refused its origin. */
-  readonly #group: Group | undefined;
+  readonly #group: Group;
   #isOpen = false;
 
-  constructor(handles: OpenHandles, kind: HandleKind, group: Group | undefined) {
+  constructor(handles: OpenHandles, kind: HandleKind, group: Group) {
     this.#handles = handles;
     this.#kind = kind;
     this.#group = group;
@@ -47,12 +46,9 @@ class Member implements Watch {
     // Nothing keeps a thread running that is about to end.
     const state = moment === 'turn' ? stateOf(this.#kind, handle) : 'closed';
     const isOpen = state === 'open';
-    if (group === undefined) countLackingLine(this.#isOpen, isOpen);
-    else {
-      group.open += Number(isOpen) - Number(this.#isOpen);
-      if (isOpen && !group.isRecordedOpen) this.#handles.recordOpen(group, handle!);
-      if (state === 'closed') group.members--;
-    }
+    group.open += Number(isOpen) - Number(this.#isOpen);
+    if (isOpen && !group.isRecordedOpen) this.#handles.recordOpen(group, handle!);
+    if (state === 'closed') group.members--;
     this.#isOpen = isOpen;
     return state !== 'closed';
   }
@@ -73,14 +69,15 @@ export class OpenHandles {
     this.#tracer = tracer;
   }
 
+  /** Without an `origin`, the reader finds the line from the task that has created the handle. */
   add(kind: HandleKind, origin: Origin | undefined, handle: object, isShortTimeout = false): void {
     const { registry } = this.#tracer;
-    const group = origin === undefined ? undefined : this.#groupOf(kind, origin);
-    if (isShortTimeout && group!.members >= maxShortTimeouts) return refuse('repeats');
+    const group = this.#groupOf(kind, origin ?? []);
+    if (isShortTimeout && group.members >= maxShortTimeouts) return refuse('repeats');
     // No other feature asks for a timer, so it need not be found again.
     const resource = kind === 'timeout' || kind === 'interval' ? new Resource() : registry.add(handle);
     if (typeof origin !== 'number') resource.origin = origin;
-    if (registry.watch(resource, handle, new Member(this, kind, group)) && group !== undefined) group.members++;
+    if (registry.watch(resource, handle, new Member(this, kind, group))) group.members++;
   }
 
   #groupOf(kind: HandleKind, origin: Origin): Group {

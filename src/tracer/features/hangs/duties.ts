@@ -2,40 +2,29 @@
 
 import { type ExitKind, exitKinds } from '../../../model/kinds/exitKinds.ts';
 import type { FactProbe } from '../../../model/source/factProbes.ts';
-import { SafeWeakRef } from '../../base/intrinsics.ts';
-import { isObject } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
+import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { UserStacks } from '../../resources/userStacks.ts';
+import { LeftFlags } from './leftFlags.ts';
 
-interface LeftFlag {
-  readonly id: number;
-  /** The site of its first statement in the file, which stands for its name. */
-  readonly name: number;
-  readonly owner: WeakRef<object> | undefined;
-  readonly key: unknown;
-  readonly isCounter: boolean;
-  tests: number;
-}
-
-/** A countdown such as `if (--pending) return` leaves without its callback in nearly each call. */
-const maxSkipsPerSite = 500;
+/** For each site. A countdown such as `if (--pending) return` leaves without its callback in nearly each call. */
+const maxRecordsPerSecond = 500;
+const reservedRecords = 50_000;
 const maxRepeatsPerSite = 20;
-const maxFlags = 50;
-const maxFlagRecords = 10_000;
 /** Further tests are recorded when their number has doubled. */
 const exactTests = 32;
 
 export class Duties {
   readonly #recorder: Recorder;
   readonly #stacks: UserStacks;
-  readonly #skips: Record<number, number> = Object.create(null);
+  #budgets: SiteBudgets | undefined;
   readonly #repeats: Record<number, number> = Object.create(null);
   /** By the name of a flag: the offset of the statement that has last changed it. */
   readonly #lastChanges: Record<number, unknown> = Object.create(null);
-  readonly #flags: LeftFlag[] = [];
+  /** By the name of a flag, which is the site of its first statement in the file. */
+  readonly #flags: Record<number, LeftFlags | undefined> = Object.create(null);
   #lastId = 0;
-  #flagRecords = 0;
 
   constructor(recorder: Recorder, stacks: UserStacks) {
     this.#recorder = recorder;
@@ -49,16 +38,13 @@ export class Duties {
     else if (kind === 'flagLeft') this.#left(site, operands);
     else {
       if (kind === 'flagChanged') this.#lastChanges[operands[0] as number] = operands[3];
-      if (this.#flags.length > 0) this.#used(site, kind === 'flagTested', operands);
+      this.#used(site, kind === 'flagTested', operands);
     }
   }
 
   /** `[call, exit, error, owner, callback, isExpected]`. Sets `call`, if the call has no id yet. */
   #skipped(site: number, operands: unknown[]): void {
-    const count = this.#skips[site] ?? 0;
-    if (typeof operands[4] !== 'function') return;
-    if (count === maxSkipsPerSite) return refuse('callbacks');
-    this.#skips[site] = count + 1;
+    if (typeof operands[4] !== 'function' || !this.#mayRecord(site)) return;
     const call = (operands[0] as number) || ++this.#lastId;
     operands[0] = call;
     this.#recorder.observe('callbackSkipped', site, { call, ...this.#exitOf(operands), isExpected: operands[5] === 1 });
@@ -73,54 +59,36 @@ export class Duties {
 
   /** `[name, exit, error, set, owner, key, isCounter, offset]`. `offset`: of the statement that has set a word; otherwise −1. */
   #left(site: number, operands: readonly unknown[]): void {
-    if (this.#flagRecords >= maxFlagRecords) return refuse('callbacks');
     const { 0: name, 4: owner, 5: key, 6: isCounter, 7: offset } = operands;
     // Another function has moved the state on.
     if (offset !== -1 && (this.#lastChanges[name as number] ?? offset) !== offset) return;
-    const flags = this.#flags;
-    const at = this.#find(name, owner, key);
-    if (at < 0 && flags.length === maxFlags) return refuse('callbacks');
-    const flag = flags[at] ?? {
-      id: ++this.#lastId,
-      name: name as number,
-      owner: isObject(owner) ? new SafeWeakRef(owner) : undefined,
-      key: isObject(key) ? new SafeWeakRef(key) : key,
-      isCounter: isCounter === 1,
-      tests: 0,
-    };
-    if (at < 0) flags[flags.length] = flag;
-    this.#flagRecords++;
-    this.#recorder.observe('flagLeft', site, { flag: flag.id, ...this.#exitOf(operands) });
+    if (!this.#mayRecord(site)) return;
+    this.#flags[name as number] ??= new LeftFlags();
+    const flags = this.#flags[name as number]!;
+    const flag = flags.get(owner, key) ?? flags.add(owner, key, { id: ++this.#lastId, isCounter: isCounter === 1, tests: 0 });
+    if (flag !== undefined) this.#recorder.observe('flagLeft', site, { flag: flag.id, ...this.#exitOf(operands) });
   }
 
   /** `[name, owner, key, offset]` */
   #used(site: number, isTest: boolean, { 0: name, 1: owner, 2: key }: readonly unknown[]): void {
-    const flags = this.#flags;
-    const at = this.#find(name, owner, key);
-    const flag = flags[at];
+    const flags = this.#flags[name as number];
+    const flag = flags?.get(owner, key);
     if (flag === undefined) return;
     if (isTest) {
       const count = ++flag.tests;
-      if (count > exactTests && (count & (count - 1)) !== 0) return;
-      this.#flagRecords++;
-      this.#recorder.observe('flagTested', site, { flag: flag.id, count });
+      const isDue = count <= exactTests || (count & (count - 1)) === 0;
+      if (isDue && this.#mayRecord(site)) this.#recorder.observe('flagTested', site, { flag: flag.id, count });
       return;
     }
     flag.tests = 0;
     this.#recorder.observe('flagChanged', site, { flag: flag.id });
     // Other calls count up and down, but the share of the one that left stays.
-    if (flag.isCounter && this.#flagRecords++ < maxFlagRecords) return;
-    flags[at] = flags[flags.length - 1]!;
-    flags.length--;
+    if (!flag.isCounter || !this.#mayRecord(site)) flags!.delete(owner, key);
   }
 
-  #find(name: unknown, owner: unknown, key: unknown): number {
-    for (let at = 0; at < this.#flags.length; at++) {
-      const flag = this.#flags[at]!;
-      if (flag.name !== name || flag.owner?.deref() !== (isObject(owner) ? owner : undefined)) continue;
-      if ((flag.key instanceof SafeWeakRef ? flag.key.deref() : flag.key) === key) return at;
-    }
-    return -1;
+  #mayRecord(site: number): boolean {
+    this.#budgets ??= new SiteBudgets(this.#recorder.clock, maxRecordsPerSecond, 'callbacks', reservedRecords);
+    return this.#budgets.take(site);
   }
 
   /** The error is in a list if it was caught, since anything can be thrown. */

@@ -1,13 +1,13 @@
 // Records that the first listener of an event comes after the event has been emitted, by whatever code.
 
-import { apply, SafeWeakMap } from '../../base/intrinsics.ts';
+import { apply, createObject, SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { hasRoom, refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Resource } from '../../resources/resource.ts';
 import { ByEvent } from '../../resources/resource.ts';
 import type { Share } from '../../resources/stackBudget.ts';
-import { streamState } from '../../resources/states.ts';
+import { countOfEmitter, streamState } from '../../resources/states.ts';
 import { stateOfAwaitedEnd } from '../../resources/streamStates.ts';
 import { classOf } from '../../sources/emitterClasses.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
@@ -15,9 +15,17 @@ import { nameEvent } from '../messages/names/naming.ts';
 import { onlyForwards } from './forwarders.ts';
 import { watchObstacle } from './obstacles.ts';
 
-const maxEvents = 32;
+/** For each emitter. The names of events can be ids, as in `completed:17`. */
+const maxEvents = 20_000;
 /** The shares that have shown a listener of the user. Node.js adds late listeners for each request, and the others are presumed to be those. */
 const sharesOfUser = new SafeWeakMap<Share, true>();
+/** Streams emit these all the time, and a listener only wants the next one. */
+const routineEvents: Readonly<Record<string, true | undefined>> = Object.assign(createObject(null), {
+  resume: true,
+  pause: true,
+  readable: true,
+  prefinish: true,
+});
 const webSocketOpen = 1;
 /** The code of Node.js that only passes a listener on. */
 const passesListener = /^node:(?:events|stream\/promises|internal\/(?:readline\/interface|streams\/(?:readable|end-of-stream)))$/;
@@ -31,13 +39,16 @@ export const missedEvents: Feature = {
     unheard(resource, emitter, event) {
       const { clock } = tracer.recorder;
       if (resource.createdNs === undefined) return;
+      if (!resource.isSampled && routineEvents[event] && classOf(emitter).carriesData) return;
       resource.unheard ??= new ByEvent();
       const known = resource.unheard.get(event);
       if (known) known.count++;
       if (known !== undefined) return;
-      if (!hasRoom(resource.unheard, maxEvents, 'events')) return;
+      resource.hasUnlistedEvents = !hasRoom(resource.unheard, maxEvents, 'details');
+      if (resource.hasUnlistedEvents) return;
       const firstNs = clock.keepingReading(() => clock.read());
-      resource.unheard.set(event, { count: 1, firstNs, frame: tracer.stacks.capture(classOf(emitter).emitted.of(event))?.[0] });
+      const frames = resource.isSampled ? tracer.stacks.capture(classOf(emitter).emitted.of(event)) : undefined;
+      resource.unheard.set(event, { count: 1, firstNs, frame: frames?.[0] });
     },
     listening: (resource, emitter, event) => resource?.createdNs !== undefined && checkListener(tracer, resource, emitter, event),
   }),
@@ -50,7 +61,8 @@ function checkListener(tracer: Tracer, resource: Resource, emitter: object, even
   if (unheard) resource.unheard!.set(event, null);
   const isFinal = hasPassed(emitter, event);
   const isUnread = event === 'end' && !isFinal && streamState(emitter, '_readableState')?.flowing === null;
-  if (!(unheard || isFinal || isUnread)) return;
+  const mayBeLate = unheard === undefined && resource.hasUnlistedEvents && countOfEmitter(emitter, event) === 0;
+  if (!(unheard || isFinal || isUnread || mayBeLate)) return;
   const share = classOf(emitter).missed.of(event);
   const frames = stacks.capture(share);
   if (frames === undefined && isUnread) watchObstacle(tracer, emitter, undefined, stateOfAwaitedEnd);
@@ -59,6 +71,7 @@ function checkListener(tracer: Tracer, resource: Resource, emitter: object, even
   const { isDirect, isFinished } = judgeCallees(emitter, stacks.places!.callerAndCallees().through);
   if (isDirect && !isFinished) sharesOfUser.set(share, true);
   if (isUnread && isDirect) watchObstacle(tracer, emitter, frames[0], stateOfAwaitedEnd);
+  if (mayBeLate && isDirect && !isFinal) refuse('events');
   if (!unheard && !isFinal) return;
   recorder.observe('lateListener', stacks.siteOf(frames[0]), {
     emitSource: stacks.siteOf(unheard?.frame),

@@ -17,7 +17,7 @@ type Line = number | Frame | undefined;
 /** A blocked stream is garbage, and its obstacle would vanish with it. So this many are kept alive. */
 let spareHolds = 20;
 let lastId = 0;
-/** For subjects that are not followed yet, such as those from before a closer look. */
+/** Limits the cost at level `watch`, at which obstacles are no findings. */
 const admission = new Budget(300, 50e6);
 
 export class Obstacle implements Watch {
@@ -56,6 +56,10 @@ export class Obstacle implements Watch {
     return isOpen;
   }
 
+  canDrop(): boolean {
+    return this.#resource.hasEndedEarly;
+  }
+
   #change(state: ObstacleState, subject: object, line: number | Frame): void {
     const { recorder, stacks } = this.#tracer;
     if (this.#state !== 'none') recorder.observe('obstacleCleared', 0, { obstacle: this.#id, isAbandoned: state === 'abandoned' }, true);
@@ -89,10 +93,14 @@ export function obstacleOf(resource: Resource | undefined, read: ReadObstacle): 
   return undefined;
 }
 
+function resourceFor({ recorder, registry }: Tracer, subject: object): Resource | undefined {
+  return recorder.hasFullDetail ? registry.add(subject) : registry.admit(subject, admission);
+}
+
 /** Another call for the same subject and reader counts as progress, and replaces the line. */
 export function watchObstacle(tracer: Tracer, subject: object, line: Line, read: ReadObstacle): void {
   const { registry } = tracer;
-  const resource = line === 0 ? registry.of(subject) : registry.admit(subject, admission);
+  const resource = line === 0 ? registry.of(subject) : resourceFor(tracer, subject);
   const known = obstacleOf(resource, read);
   if (known !== undefined) {
     known.line = line ?? known.line;

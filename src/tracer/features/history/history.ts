@@ -4,7 +4,7 @@ import type { ThingKind, ThingStep } from '../../../model/kinds/thingKinds.ts';
 import type { Part } from '../../base/guard.ts';
 import { createObject } from '../../base/intrinsics.ts';
 import { classNameOf } from '../../base/properties.ts';
-import { countLackingLine, refuse } from '../../base/refusals.ts';
+import { refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Resource, Watch } from '../../resources/resource.ts';
 import { closed, idle, type ReadState, type ResourceState } from '../../resources/states.ts';
@@ -29,7 +29,6 @@ export class History implements Watch {
   #events = 0;
   #writes = 0;
   #isDescribed = false;
-  #lacksLine = false;
   /** Each request is passed to a listener, so that counts as a touch only if the stream lasts. */
   #recordHandOver: (() => void) | undefined;
   hasBeenRead = false;
@@ -123,11 +122,13 @@ export class History implements Watch {
       if (this.#recordHandOver === undefined) omit(this.#tracer, subject!);
       else recorder.clock.keepingReading(() => this.#describe(subject!, '', this.#resource.createdNs ?? 0));
     }
-    // No report lists a stream that only a library has written to and not ended.
-    this.#lacksLine = countLackingLine(this.#lacksLine, isLasting && !this.#isDescribed && state.step !== 'unended');
     if (this.#isDescribed) this.#recordState(state);
     else if (state === closed) this.#state = closed;
     return state !== closed;
+  }
+
+  canDrop(): boolean {
+    return this.#resource.hasEndedEarly && !this.#isDescribed;
   }
 
   #recordState(state: ResourceState): void {

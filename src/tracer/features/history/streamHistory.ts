@@ -47,7 +47,7 @@ export const streamHistory: Feature = {
       ...followWebStreams(tracer),
       emitterCreated(resource, stream, type) {
         if (type.family === undefined) return;
-        if (resource !== undefined) return void new History(tracer, resource, 'stream', type.family.stateOf).start(stream);
+        if (resource?.isSampled) return void new History(tracer, resource, 'stream', type.family.stateOf).start(stream);
         if (omitted.has(type)) return;
         omitted.set(type, true);
         omit(tracer, stream);
@@ -74,6 +74,7 @@ export const streamHistory: Feature = {
         if (frame === undefined) return;
         if (reader !== undefined) return reader.step('listen', frame, event);
         const owner = registry.add(emitter);
+        owner.isSampled = true;
         if (owner.listenerLines === undefined || !hasRoom(owner.listenerLines, maxListenerLines, 'details'))
           owner.listenerLines = new ByEvent();
         owner.listenerLines.set(event, frame);

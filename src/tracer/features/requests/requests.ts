@@ -3,12 +3,10 @@
 import { statusOf } from '../../../model/wire/responses.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
-import { refuse } from '../../base/refusals.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
 import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Exchange } from '../../resources/httpMessages.ts';
-import { refusedFrames } from '../../resources/userStacks.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { ChunkTimes } from './chunkTimes.ts';
 import { Connection, type OpenRequest } from './connection.ts';
@@ -98,7 +96,6 @@ class Requests {
     Connection.forEachOldest(({ exchange, activity, startNs }) => {
       if (activity === undefined || exchange.server !== ownerOf(handle)) return;
       const response = this.#tracer.registry.of(exchange.response);
-      if (response?.written === refusedFrames) refuse('lines');
       const writeSource = this.#tracer.stacks.siteOf(response?.written?.[0]);
       this.#recorder.observe('serverClosing', response?.handler ?? 0, { requestNs: startNs, writeSource });
     });

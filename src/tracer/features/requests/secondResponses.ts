@@ -5,7 +5,6 @@ import { dataProperty } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { Share } from '../../resources/stackBudget.ts';
-import { refusedFrames } from '../../resources/userStacks.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 
 /** How often the share of stacks is renewed because a first response had none. */
@@ -33,7 +32,7 @@ function followResponses({ recorder, registry, stacks }: Tracer): Listening {
   };
   const onWrite = (message: object): void => {
     if (registry.of(message)?.written === undefined && isResponse(message))
-      registry.add(message).written = stacks.capture(shares.write) ?? refusedFrames;
+      registry.add(message).written = stacks.capture(shares.write) ?? [];
   };
   return {
     responding(message, method, data) {

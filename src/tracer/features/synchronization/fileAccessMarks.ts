@@ -7,13 +7,16 @@ import type { FileMode } from '../../../model/kinds/thingKinds.ts';
 import { schedulerVariable } from '../../../model/schedule/contract.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
+import { Budget } from '../../base/budget.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 
-/** The maximum number of marks per thread. */
-const maxMarks = 10_000;
+/** For each thread: a burst of accesses, and then one per interval. */
+const maxBurst = 20_000;
+const intervalNs = 2e6;
+const maxModules = 10_000;
 
 const read = codeOf(markKinds, 'fs.read');
 const written = codeOf(markKinds, 'fs.write');
@@ -41,8 +44,7 @@ class FileAccessMarks {
   readonly #foreignFolders: readonly string[];
   readonly #stacks: Tracer['stacks'];
   readonly #share = new Share();
-  #marks = 0;
-  #opens = 0;
+  readonly #accesses = new Budget(maxBurst, intervalNs);
   #modules = 0;
 
   constructor({ recorder, stacks, contract }: Tracer) {
@@ -57,21 +59,19 @@ class FileAccessMarks {
     if (isInPackage(file)) return false;
     for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return false;
     if (mode === 'read' && isLoaderFile(file)) return this.#noteModule(file);
-    if (this.#marks >= maxMarks || this.#opens >= 2 * maxMarks) return refuse('files') ?? false;
+    if (!this.#accesses.take(this.#recorder.clock.time)) return refuse('files') ?? false;
     if (!this.#recorder.hasFullDetail) return true;
-    this.#opens++;
     const site = this.#stacks.currentSite(this.#share);
     this.#recorder.observe('fileOpened', site, { path: file, mode, packageSource: this.#stacks.packageSite() });
     return true;
   }
 
   #noteModule(file: string): false {
-    if (this.#recorder.hasFullDetail && this.#modules++ < maxMarks) this.#recorder.observe('moduleRead', 0, { path: file });
+    if (this.#recorder.hasFullDetail && this.#modules++ < maxModules) this.#recorder.observe('moduleRead', 0, { path: file });
     return false;
   }
 
   mark(kind: number, file: string): void {
-    if (this.#marks++ >= maxMarks) return refuse('files');
     this.#recorder.begin(file.length).mark(this.#recorder.now(), kind, file);
   }
 }

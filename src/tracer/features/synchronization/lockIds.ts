@@ -12,7 +12,7 @@ import { evaluate, type Operand, peek, unreadable } from '../sharedState/operand
 const maxKeyLength = 200;
 /** They stand for what can't be read, such as the result of `lockFor(name)`. Their keys name an object and its key. */
 const placeholders: Record<string, Placeholder | undefined> = createObject(null);
-let sparePlaceholders = 10_000;
+let sparePlaceholders = 100_000;
 
 /** The operand of `accounts[from.id]` is `[accounts, [from, ['id']]]`. @returns 0 if the lock is unknown */
 export function lockIdAt(operand: Operand): number {
