@@ -21,6 +21,13 @@ export function describeServers(servers: readonly OutsideServer[]): readonly str
   return servers.length > maxListed ? [...texts, t('Further servers: {0}.', formatCount(servers.length - maxListed))] : texts;
 }
 
+/** One sentence, or none while the number still grows. */
+export function describeRuns({ address, runs }: OutsideServer): readonly string[] {
+  if (runs === undefined) return [];
+  if (runs === 1) return [t('The program has already run once against {0}.', address)];
+  return [t('In total, the program ran {0} times against {1}.', formatCount(runs), address)];
+}
+
 /** Such as `localhost:5432 (Postgres, for example INSERT invoices)`. */
 function nameOf({ address, protocol, commands }: OutsideServer): string {
   if (protocol === null) return address;
@@ -28,7 +35,7 @@ function nameOf({ address, protocol, commands }: OutsideServer): string {
 }
 
 export function serverLines({ servers = [], hasReset }: Pick<ExplorationReport, 'servers' | 'hasReset'>): Paragraph {
-  const lines = describeServers(servers).map((text) => ({ text }));
+  const lines = [...describeServers(servers), ...servers.slice(0, maxListed).flatMap(describeRuns)].map((text) => ({ text }));
   if (hasReset || !mayHaveWritten(servers)) return lines;
   return [...lines, withResetAdvice(t('Every run repeats these writes, and they are not undone.'))];
 }

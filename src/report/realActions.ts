@@ -4,7 +4,7 @@ import type { RealAction } from '../model/schedule/consent.ts';
 import { maskSecrets } from '../model/texts/secrets.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
-import { describeServers } from './outsideServers.ts';
+import { describeRuns, describeServers } from './outsideServers.ts';
 
 const maxListed = 8;
 
@@ -26,8 +26,10 @@ function describeAction(action: RealAction): string {
       return t('The program {0} was not started, because the search can’t see which hosts and files it uses.', action.name);
     case 'addon':
       return t('The addon {0} was not loaded, because the search can’t see which hosts it connects to.', action.name);
+    case 'api':
+      return t('The program was not allowed to use {0}, because the search can’t see which hosts and files that uses.', action.name);
     case 'server':
-      return describeServers([action.server])[0]!;
+      return [...describeServers([action.server]), ...describeRuns(action.server)].join(' ');
     case 'file':
       return t('The program changed a file outside its copy: {0}.', action.name);
     case 'folder':

@@ -1,11 +1,10 @@
 // Loads the internals of Node.js that the scheduler depends on, with their types, and checks them against privateParts.ts.
 
-import type { Runtime, Session } from 'node:inspector';
 import { entryOf } from '../model/entryOf.ts';
 import { checkShape } from '../tracer/base/checkShape.ts';
 import { followFileJobs } from '../tracer/base/fileJobs.ts';
+import { findLoaders } from '../tracer/base/findLoaders.ts';
 import { schedulerBindings, schedulerModules, schedulerObjects } from '../tracer/base/privateParts.ts';
-import { openSession, request } from './inspect.ts';
 import { orExit, watchOwnErrors } from './ownFailures.ts';
 
 export type Method = (this: never, ...args: never[]) => unknown;
@@ -73,8 +72,6 @@ interface TaskQueues {
 
 const promiseStates = ['pending', 'fulfilled', 'rejected'] as const;
 
-type Loaders = Pick<Internals, 'binding' | 'module'>;
-
 /** The guard of the network takes these from `process.binding`, and would not notice that a function is missing. */
 const guardedBindings = ['tcp_wrap', 'udp_wrap', 'cares_wrap', 'uv'] as const;
 
@@ -84,8 +81,8 @@ export function loadInternals(): Internals {
   checkObject('Module', process.getBuiltinModule('node:module'));
   checkObject('Socket', process.getBuiltinModule('node:net').Socket);
   const loaders = findLoaders();
-  const binding = withCheck(loaders.binding, schedulerBindings, 'binding');
-  const module = withCheck(loaders.module, schedulerModules, 'module');
+  const binding = withCheck<keyof typeof schedulerBindings>(loaders.binding, schedulerBindings, 'binding');
+  const module = withCheck<keyof typeof schedulerModules>(loaders.module, schedulerModules, 'module');
   for (const name of guardedBindings) binding(name);
   followFileJobs('the file system', binding('fs'));
   watchOwnErrors(binding('errors'), module('internal/errors'));
@@ -123,33 +120,4 @@ function withCheck<Name extends string>(load: (name: Name) => Methods, members: 
     return part;
   };
   return (name) => entryOf(loaded, name, () => orExit(() => loadChecked(name)));
-}
-
-/** `--expose-internals` is not allowed in NODE_OPTIONS, but the inspector can read the closure of `process._linkedBinding`. */
-function findLoaders(): Loaders {
-  const session = openSession();
-  const key = '__tc$loaders';
-  try {
-    const { result } = request<Runtime.EvaluateReturnType>(session, 'Runtime.evaluate', { expression: 'process._linkedBinding' });
-    const scopes = propertiesOf(session, result).internalProperties?.find(({ name }) => name === '[[Scopes]]')?.value;
-    // The last scope is the global one, which is large.
-    const variables = propertiesOf(session, scopes)
-      .result.slice(0, -1)
-      .flatMap(({ value }) => propertiesOf(session, value).result);
-    const [binding, module] = ['internalBinding', 'requireBuiltin'].map((name) => {
-      const objectId = variables.find((variable) => variable.name === name)?.value?.objectId;
-      if (objectId === undefined) throw new Error(`its module loader has no ${name}`);
-      request(session, 'Runtime.callFunctionOn', { objectId, functionDeclaration: `function () { globalThis.${key} = this; }` });
-      return Reflect.get(globalThis, key) as (name: string) => Methods;
-    });
-    return { binding: binding!, module: module! };
-  } finally {
-    Reflect.deleteProperty(globalThis, key);
-    session.disconnect();
-  }
-}
-
-function propertiesOf(session: Session, object: Runtime.RemoteObject | undefined): Runtime.GetPropertiesReturnType {
-  if (object?.objectId === undefined) return { result: [] };
-  return request(session, 'Runtime.getProperties', { objectId: object.objectId, ownProperties: true });
 }

@@ -128,6 +128,7 @@ function prepareThread(watched: WatchedThread, user: UserCode): void {
   const watchesScripts = isInTool || contract.usesSourceMaps;
   let hasUserCode = false;
   programs.guardAddons(() => hasUserCode || !watchesScripts);
+  if (!isInTool) programs.guardUnknownApis(internals);
   const onScript = (path: string): void => {
     if (hasUserCode || !isEntryToUserCode(path)) return;
     hasUserCode = true;

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { findVitestMap } from '../model/source/vitestSourceMap.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { isInPackage } from '../model/userCode.ts';
+import { openSession, request } from '../tracer/base/inspect.ts';
 import { intercept } from '../tracer/base/patch.ts';
-import { openSession, request } from './inspect.ts';
 import type { Project } from './project.ts';
 
 interface MappedScript {

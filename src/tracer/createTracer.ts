@@ -6,6 +6,7 @@ import type { TracerLink } from '../model/schedule/lockstep.ts';
 import { compilePatternsWith } from '../model/texts/secretPatterns.ts';
 import { learnSecrets, tagFilesWith } from '../model/texts/secrets.ts';
 import { includeInUserCode } from '../model/userCode.ts';
+import { NoInspectorError } from './base/bindingWithoutWarning.ts';
 import { Clock, nativeElapsedMs } from './base/clock.ts';
 import { describeError, nameError } from './base/describeError.ts';
 import { guarded, reportFailures } from './base/guard.ts';
@@ -94,6 +95,9 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
   return tracer;
 }
 
+const auditText =
+  'Files, child processes and console output were not traced, because --permission-audit hides them from the tracer. To trace them, add --allow-inspector to the options of Node.js.';
+
 /** Writes the thread's header. From then on, failures of the tracer are in the trace. */
 function startRecording(launch: Launch, contract: LaunchContract, link: TracerLink | undefined): Pick<Tracer, 'recorder' | 'addon'> {
   const isSimulated = link?.elapsedMs !== undefined;
@@ -108,7 +112,7 @@ function startRecording(launch: Launch, contract: LaunchContract, link: TracerLi
   recorder.start(JSON.stringify(describeThread(launch, recorder)));
   const describe = contract.recordsOutput ? describeError : nameError;
   reportFailures((part, error) => {
-    recorder.noteLoss(`Tracing of ${part} failed in this thread: ${describe(error)}`);
+    recorder.noteLoss(error instanceof NoInspectorError ? auditText : `Tracing of ${part} failed in this thread: ${describe(error)}`);
     if (part !== startPart) return;
     // Nothing else would write the note, and later errors only follow from this one.
     recorder.flush();

@@ -73,7 +73,7 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
     doubts: [...exploration.doubts, ...(verdict.kind === 'noFailure' ? keptRuns.doubts : []), ...command.limits.doubts],
     freshProcesses: isFinal && keptRuns.obstacle ? describeObstacle(keptRuns.obstacle) : undefined,
     realFiles: command.limits.realFiles,
-    servers: command.servers.all,
+    servers: command.servers.all.map((server) => (isFinal ? server : { ...server, runs: undefined })),
     hasReset: request.reset !== undefined,
     hasFailedOnUsedData: exploration.hasFailedOnUsedData,
     file: saving.pathIfSaved(path),

@@ -1,6 +1,7 @@
 // Lets a run start only while the user has consented to all real actions of the runs before it.
 
 import { ConsentError, type GuardContract, type RealAction } from '../../model/schedule/consent.ts';
+import { mergeServers } from '../../model/schedule/servers.ts';
 import { AllowList } from './allowList.ts';
 import { type EndedRun, FileActions, findRefusedActions, findServerActions } from './realActions.ts';
 
@@ -87,7 +88,7 @@ export class Consent {
   }
 
   #addPending(actions: readonly RealAction[]): void {
-    for (const action of actions) this.#pending.set(action.name, action);
+    for (const action of actions) this.#pending.set(action.name, withEarlierRuns(action, this.#pending.get(action.name)));
   }
 
   /** Runs that were under way can add actions while the user answers. */
@@ -102,4 +103,9 @@ export class Consent {
       for (const { name } of actions) this.#allowed.add(name);
     }
   }
+}
+
+function withEarlierRuns(action: RealAction, earlier: RealAction | undefined): RealAction {
+  if (action.kind !== 'server' || earlier?.kind !== 'server') return action;
+  return { ...action, server: mergeServers([earlier.server, action.server])[0]! };
 }

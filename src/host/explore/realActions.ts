@@ -21,7 +21,7 @@ export interface EndedRun {
   readonly hasFailedEarly: boolean;
 }
 
-/** `mkdtemp` is logged with this in place of its six random characters. */
+/** `mkdtemp` and `mkstemp` are logged with this in place of their six random characters. */
 const randomPart = 'XXXXXX';
 
 export function readRefusals(logs: string): readonly Refusal[] {

@@ -9,7 +9,7 @@ import type { OutsideServer } from './servers.ts';
 export interface GuardContract {
   /** Names or addresses. */
   readonly hosts: readonly string[];
-  /** The names of executables, and of the packages of addons. */
+  /** The names of executables, of the packages of addons, and of unknown APIs of Node.js. */
   readonly programs: readonly string[];
 }
 
@@ -22,9 +22,9 @@ export interface RefusedConnection {
   readonly port: number | null;
 }
 
-/** An addon counts as a program if it can create sockets, because these don't pass through the guard. */
+/** An addon counts as a program if it can create sockets, because these don't pass through the guard. So does an unknown API of Node.js. */
 interface RefusedProgram {
-  readonly kind: 'program' | 'addon';
+  readonly kind: 'program' | 'addon' | 'api';
   readonly name: string;
 }
 

@@ -9,6 +9,7 @@ import { maxCountedPasses } from './choices.ts';
  * - `partlySimulatedFile`: a power cut has kept some writes to this file, although it is not known whether they were synced.
  * - `rewrittenFile`: synced data of this file was truncated or removed, rewritten and synced in one turn, which no power cut interrupts.
  * - `unseenProgram`: the run has started this program, whose writes can't be seen.
+ * - `unknownApi`: the program has used this module or global of Node.js, which neither the scheduler nor the guard covers.
  * - `realClock`: the program has used this API, which does not follow virtual time.
  * - `manyReadings`: this file has read `Date` last before the limit up to which the clock can tick.
  * - `cutVariables`: this signal or the time limit has ended the run that records variables.
@@ -31,6 +32,7 @@ export type LimitKind =
   | 'partlySimulatedFile'
   | 'rewrittenFile'
   | 'unseenProgram'
+  | 'unknownApi'
   | 'realClock'
   | 'cutVariables'
   | 'uncheckedWait'
@@ -83,6 +85,11 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   unseenProgram: (names) =>
     translatableText(
       'The program starts other programs whose writes can’t be observed: {0}. It is not known whether they change real files.',
+      names,
+    ),
+  unknownApi: (names) =>
+    translatableText(
+      'The program uses APIs of Node.js that the search can’t observe: {0}. Their order was not controlled, and they may change real files or reach other hosts.',
       names,
     ),
   directCall: (names) => translatableText('No fault can affect these messages, because they are delivered synchronously: {0}.', names),

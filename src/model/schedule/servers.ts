@@ -50,6 +50,8 @@ export interface OutsideServer {
   readonly effect: Effect;
   /** The names of the first commands with this effect. */
   readonly commands: readonly string[];
+  /** How often the program has run against it, including the runs that shrink and record a failure. Missing in an interim report. */
+  readonly runs?: number | undefined;
 }
 
 const harm: Readonly<Record<Effect, number>> = { read: 1, unknown: 2, write: 3 };
@@ -64,7 +66,7 @@ export function findOutsideServers(lines: readonly ServerLogLine[]): readonly Ou
   const contacts = lines.filter((line) => line.kind === 'contact').filter(isOutside);
   const withCommands = new Set(contacts.filter(({ command }) => command !== null).map(({ peer }) => peer.address));
   const telling = contacts.filter(({ peer, command }) => command !== null || !withCommands.has(peer.address));
-  return mergeServers(telling.map(serverOf));
+  return mergeServers(telling.map(serverOf)).map((server) => ({ ...server, runs: 1 }));
 }
 
 /** `localhost:80` or `[::1]:80`. */
@@ -87,6 +89,7 @@ export function mergeServers(servers: readonly OutsideServer[]): readonly Outsid
       protocol: entries.find(({ protocol }) => protocol !== null)?.protocol ?? null,
       effect: worst[0]!.effect,
       commands: [...new Set(worst.flatMap(({ commands }) => commands))].slice(0, maxCommands),
+      runs: entries.reduce((sum, { runs = 0 }) => sum + runs, 0),
     };
   });
 }

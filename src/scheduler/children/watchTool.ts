@@ -25,6 +25,7 @@ interface WatchedRun extends Inheritance {
 export function watchTool(internals: Internals, run: WatchedRun, hasUserCode: () => boolean): void {
   const isOfUser = process.env[startedByUserVariable] !== undefined;
   const programs = new ProgramGuard(internals, run.folder, run.guard);
+  programs.guardUnknownApis(internals);
   const logLimit = openLimitLog(internals, run.folder);
   const logWrite: LogLimit = (...limit) => {
     if (!hasUserCode()) logLimit(...limit);

@@ -41,6 +41,20 @@ export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: D
   });
 }
 
+/** Gets the file of `localStorage` when the program first asks for it. An assignment to one of its properties can't be observed. */
+export function watchLocalStorage({ module }: Internals, onWritable: (path: string) => void): void {
+  const property = Object.getOwnPropertyDescriptor(globalThis, 'localStorage');
+  if (property?.get === undefined) return;
+  const path = (module('internal/options').getOptionValue as (name: string) => string | undefined)('--localstorage-file');
+  if (!path || path === ':memory:') return;
+
+  intercept(property, 'get', (get, self) => {
+    onWritable(path);
+    return get.call(self);
+  });
+  Object.defineProperty(globalThis, 'localStorage', property);
+}
+
 /** Gets each file that better-sqlite3 is about to open for writing. Its addon is recognized by its classes, because a bundler can rename it. */
 export function watchAddonDatabases(onWritable: (path: string) => void): void {
   intercept(process, 'dlopen', (load, self, args) => {

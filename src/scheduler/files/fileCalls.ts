@@ -7,7 +7,7 @@ import { fileOfJob, type JobFile } from '../../tracer/base/fileJobs.ts';
 import { intercept, type Method } from '../../tracer/base/patch.ts';
 import { whenOpened } from '../../tracer/base/whenOpened.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { watchAddonDatabases, watchDatabases } from './databases.ts';
+import { watchAddonDatabases, watchDatabases, watchLocalStorage } from './databases.ts';
 import type { FileLookup } from './fileLookup.ts';
 
 const { O_WRONLY, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_RDWR, O_DSYNC = 0, O_SYNC = 0, COPYFILE_EXCL } = constants;
@@ -26,6 +26,7 @@ export class FileCalls {
     this.#watchNames();
     for (const name of ['open', 'openFileHandle']) intercept(this.#files, name, (open, self, args) => this.#open(open, self, args));
     watchDatabases(internals, { onWritable: (path) => this.#changeFile(path, O_CREAT, 'native') });
+    watchLocalStorage(internals, (path) => this.#changeFile(path, O_CREAT, 'native'));
     watchAddonDatabases((path) => this.#changeFile(path, O_CREAT, 'native'));
   }
 
@@ -51,7 +52,7 @@ export class FileCalls {
     this.#before(['unlink', 'rmdir', 'rmSync', 'lchown', 'lutimes'], ([path]) => this.#exists(path) && change(path));
     this.#before(['mkdir'], ([path]) => this.#exists(path) || change(path));
     this.#before(['symlink'], ([, path]) => this.#exists(path) || change(path));
-    this.#before(['mkdtemp'], ([prefix]) => change(`${textOf(prefix)}XXXXXX`));
+    this.#before(['mkdtemp', 'mkstemp'], ([prefix]) => change(`${textOf(prefix)}XXXXXX`));
     this.#before(['rename', 'link'], ([from, to]) => this.#exists(from) && [from, to].map(change));
     this.#before(['cpSyncOverrideFile'], ([, to]) => change(to));
     this.#before(['cpSyncCopyDir'], ([, to]) => copyTo(to));

@@ -1,4 +1,4 @@
-// Refuses the programs and addons whose actions the guard can't see, unless the user has allowed them.
+// Refuses the programs, addons and APIs of Node.js whose actions the guard can't see, unless the user has allowed them.
 
 import { basename, delimiter, join, resolve } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
@@ -6,6 +6,7 @@ import { type GuardContract, type Refusal, refusalsFileName } from '../../model/
 import { unseenProgramsOf } from '../../model/schedule/unseenPrograms.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { canCreateSockets, nameOfAddon } from '../../tracer/sources/addonFiles.ts';
+import { watchUnknownApis } from '../builtIns.ts';
 import type { Spawned } from '../children/passOn.ts';
 import { commandOf, environmentOf } from '../children/passOn.ts';
 import { FileLookup } from '../files/fileLookup.ts';
@@ -49,6 +50,17 @@ export class ProgramGuard {
       this.#logRefusal({ kind: 'addon', name });
       const message = `Trace Concurrency can't guard the connections of the addon ${name}. To load it, add --allow ${name}`;
       throw Object.assign(new Error(message), { code: 'ERR_DLOPEN_DISABLED' });
+    });
+  }
+
+  /** It also applies before user code runs, because Node.js loads the static imports of a file first. */
+  guardUnknownApis(internals: Internals): void {
+    watchUnknownApis(internals, (name) => {
+      if (this.#isAllowed(name)) return this.#logLimit('unknownApi', name);
+
+      this.#logRefusal({ kind: 'api', name });
+      const message = `Trace Concurrency can't guard what the program does through ${name}. To use it, add --allow ${name}`;
+      throw Object.assign(new Error(message), { code: 'ERR_ACCESS_DENIED' });
     });
   }
 

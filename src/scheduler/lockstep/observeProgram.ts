@@ -8,6 +8,7 @@ import type { Place } from '../../model/schedule/lockstep.ts';
 import { isInPackageFolder } from '../../model/userCode.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { depthOf, readAnnotation } from '../../tracer/features/nodes/readAnnotation.ts';
+import { watchUnknownApis } from '../builtIns.ts';
 import type { Methods } from '../internals.ts';
 import type { Workers } from './workers.ts';
 import type { World } from './world.ts';
@@ -60,6 +61,7 @@ export function refuseOutsideWork(world: World, workers: Workers): void {
   const { binding } = world.internals;
   const prototypeOf = (type: unknown): object => (type as Methods).prototype as object;
   intercept(process, 'dlopen', (_open, _self, [, path]) => world.refuse(`loads the native addon ${basename(String(path))}`));
+  watchUnknownApis(world.internals, (name) => world.refuse(`uses ${name}`));
   intercept(process, 'execve', () => world.refuse('calls process.execve'));
   for (const type of [binding('fs_event_wrap').FSEvent, binding('fs').StatWatcher])
     intercept(prototypeOf(type), 'start', () => world.refuse('watches a file'));

@@ -3,6 +3,9 @@
 import { intercept } from '../../tracer/base/patch.ts';
 import type { WallClock } from '../wallClock.ts';
 
+/** Entries of `process.moduleLoadList` for the modules whose native code reads the clock by itself. */
+const withRealClock = ['NativeModule sqlite', 'NativeModule ffi', 'NativeModule wasi'];
+
 /** Returns a function to call before time passes, which checks the modules of Node.js that were loaded. */
 export function watchNativeWork(wallClock: WallClock): () => void {
   for (const [owner, name] of [
@@ -17,7 +20,7 @@ export function watchNativeWork(wallClock: WallClock): () => void {
   const { moduleLoadList } = process as unknown as { readonly moduleLoadList: readonly string[] };
   let checked = 0;
   return () => {
-    if (moduleLoadList.includes('NativeModule sqlite', checked)) wallClock.share();
+    if (withRealClock.some((name) => moduleLoadList.includes(name, checked))) wallClock.share();
     checked = moduleLoadList.length;
   };
 }

@@ -105,6 +105,14 @@ export class Resources {
     this.#known.set(resource, { type, traits: findResourceType(type)!, operation });
   }
 
+  /** The handle of a `BoundSocket` is created as a client's, and becomes a server when it listens. */
+  noteListening(handle: { getAsyncId(): number }): void {
+    const known = this.#known.get(handle);
+    if (known?.traits.kind !== 'data') return;
+    const type = known.type === 'TCPWRAP' ? 'TCPSERVERWRAP' : 'PIPESERVERWRAP';
+    this.#add(handle.getAsyncId(), type, 0, handle);
+  }
+
   /** While a hook with `before` is enabled, Node.js makes all callbacks through its trampoline. */
   enable(): void {
     const hook = {

@@ -47,6 +47,13 @@ export class Sockets {
     // An HTTP server would read its sockets in native code, without a callback. It also reads through JavaScript, as it does for TLS.
     intercept((binding('http_parser').HTTPParser as Methods).prototype as object, 'consume', () => undefined);
     const [tcp, pipe] = [binding('tcp_wrap').TCP, binding('pipe_wrap').Pipe].map((type) => (type as Methods).prototype as object);
+    for (const prototype of [tcp, pipe]) {
+      intercept<StreamHandle & { getAsyncId(): number }>(prototype!, 'listen', (listen, handle, args) => {
+        this.#unknown.delete(handle);
+        resources.noteListening(handle);
+        return Reflect.apply(listen, handle, args);
+      });
+    }
     for (const [prototype, name] of [
       [tcp, 'connect'],
       [tcp, 'connect6'],

@@ -4,6 +4,7 @@ import Module from 'node:module';
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { intercept } from '../../tracer/base/patch.ts';
+import { watchBuiltInModules } from '../builtIns.ts';
 import { checkObject, type Internals, type Methods } from '../internals.ts';
 
 const commonJs = Module as unknown as Readonly<Record<'_cache' | '_pathCache', Record<string, unknown>>>;
@@ -21,22 +22,10 @@ export class ProgramModules {
   /** @param onBuiltIn - gets each built-in module before the program does, with a name such as `fs/promises` */
   constructor(internals: Internals, onBuiltIn: (name: string, exports: object) => void) {
     this.#internals = internals;
-    const builtIn = (internals.module('internal/modules/helpers').loadBuiltinModule as (name: string) => object)('path');
-    checkObject('BuiltinModule', builtIn);
-    const prototype: object = Object.getPrototypeOf(builtIn);
-    intercept<{ readonly id: string; readonly exports: object }>(prototype, 'compileForPublicLoader', (compile, module, args) => {
-      const result = Reflect.apply(compile, module, args);
-      onBuiltIn(module.id, module.exports);
-      return result;
-    });
+    watchBuiltInModules(internals, onBuiltIn);
     intercept(Module, 'syncBuiltinESMExports', (sync) => {
       this.#hasSyncedExports = true;
       return sync();
-    });
-    intercept(process, 'getBuiltinModule', (get, self, args) => {
-      const exports = Reflect.apply(get, self, args) as object | undefined;
-      if (exports !== undefined) onBuiltIn(String(args[0]).replace(/^node:/, ''), exports);
-      return exports;
     });
   }
 

@@ -1,7 +1,24 @@
 // Calls `process.binding` without its deprecation warning, for internals that nothing else gives access to.
 
+import { findLoaders } from './findLoaders.ts';
+import { isStartedWith } from './startOptions.ts';
+
+/** An audit of the permissions refuses nothing, but Node.js still removes `process.binding`. */
+const isOnlyAudited = 'permission' in process && isStartedWith('--permission-audit') && !isStartedWith('--permission');
+/** Under an audit, a thread has an inspector only with `--allow-inspector`. */
+export class NoInspectorError extends Error {}
+
+let loaders: ReturnType<typeof findLoaders> | undefined;
+
+function internalBinding(name: string): object {
+  if (!isStartedWith('--allow-inspector')) throw new NoInspectorError('--permission-audit hides the bindings of Node.js');
+  loaders ??= findLoaders();
+  return name === 'natives' ? (loaders.binding('builtins').natives as object) : loaders.binding(name);
+}
+
 /** @throws Error if this Node.js version does not expose the binding */
 export function bindingWithoutWarning(name: string): object {
+  if (isOnlyAudited) return internalBinding(name);
   const internals = process as unknown as { binding(name: string): object; noDeprecation?: boolean };
   // Under `--no-deprecation` there is no warning, and the property is read-only.
   if (internals.noDeprecation === true) return internals.binding(name);

@@ -74,7 +74,7 @@ export const schedulerBindings = {
   errors: 'setPrepareStackTraceCallback()',
   fs: `open() openFileHandle() close() read() access() stat() lstat() fstat() readdir() readlink() realpath() readFileUtf8() writeFileUtf8()
     writeBuffer() writeBuffers() writeString() ftruncate() copyFile() fsync() fdatasync() chmod() chown() utimes() fchmod() fchown()
-    futimes() lchown() lutimes() mkdir() mkdtemp() symlink() link() rename() cpSyncOverrideFile?()
+    futimes() lchown() lutimes() mkdir() mkdtemp() mkstemp?() symlink() link() rename() cpSyncOverrideFile?()
     cpSyncCopyDir?() kUsePromises FileHandle.prototype.close() StatWatcher.prototype.start() ${removals} ${fileJobs}` as string,
   fs_dir: 'DirHandle.prototype.read()',
   fs_event_wrap: 'FSEvent.prototype.start()',
@@ -115,6 +115,7 @@ export const schedulerModules = {
   'internal/modules/esm/translators': 'translators.get()',
   'internal/modules/helpers': 'loadBuiltinModule()',
   'internal/modules/typescript': 'stripTypeScriptModuleTypes()',
+  'internal/options': 'getOptionValue()',
   'internal/process/task_queues': 'setupTaskQueue()',
   'internal/timers': `timerListQueue.peek() immediateQueue.head immediateInfoFields.kCount immediateInfoFields.kRefCount
     immediateInfoFields.kHasOutstanding insert() getTimerCallbacks()`,

@@ -59,6 +59,14 @@ function installWorkerThreads(tracer: Tracer): void {
     topicOf('workerCreated').publish(worker, args[1]);
     return worker;
   });
+  // With `--experimental-web-worker`. Node.js creates its thread without the class above.
+  interceptNew(globalThis, 'Worker', (original, args, newTarget) => {
+    const worker = untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
+    tracer.recorder.noteLoss(
+      'A Web Worker was not traced, so its code and messages were not checked. To trace it, use node:worker_threads.',
+    );
+    return worker;
+  });
   if (tracer.contract.takesHeapSnapshot === true && workerThreads.isMainThread)
     subscribe('workers', 'worker_threads', ({ worker }) => topicOf('threadConstructed').publish(worker as Worker));
 }

@@ -38,6 +38,7 @@ it('a search that may use a server blames the data if the first order no longer 
   const { address, statuses, explore } = await createProject();
   const { code, stdout } = await explore(['--allow', address]);
   expect(stdout).toContain(`The program writes to a real server: ${address} (HTTP, for example POST).`);
+  expect(stdout).toContain(`In total, the program ran ${statuses.length} times against ${address}.`);
   expect(stdout).toMatch(/use --reset COMMAND.*probably left data behind/s);
   // One run of one job, and three repetitions of the first order.
   expect([code, statuses]).toEqual([1, [201, 409, 409, 409, 409]]);
@@ -52,8 +53,10 @@ it.each([
   const result = await explore(['--ask', '--json', '--runs=2', '--reset', reset], input);
   const server = { address, protocol: 'HTTP', effect: 'write', commands: ['POST'] };
   expect([result.code, statuses.length]).toEqual([code, runs]);
-  expect(JSON.parse(result.stderr.split('\n')[0])).toEqual({ actions: [{ kind: 'server', name: address, server }] });
-  if (code === 0) expect(JSON.parse(result.stdout).servers).toEqual([server]);
+  expect(JSON.parse(result.stderr.split('\n')[0])).toEqual({
+    actions: [{ kind: 'server', name: address, server: { ...server, runs: 1 } }],
+  });
+  if (code === 0) expect(JSON.parse(result.stdout).servers).toEqual([{ ...server, runs }]);
 });
 
 it.each([
@@ -157,6 +160,6 @@ it('a run names the server of its child by the dialed name, but neither its own 
   });
   await withScheduledCommand({ command: [process.execPath, 'app.js'], cwd }, async (command) => {
     expect(await command.run({ seed: 0, delays: {} }, false)).toMatchObject({ ended: 0 });
-    expect(command.servers.all).toEqual([{ address: `localhost:${port}`, protocol: 'Redis', effect: 'write', commands: ['SET'] }]);
+    expect(command.servers.all).toEqual([{ address: `localhost:${port}`, protocol: 'Redis', effect: 'write', commands: ['SET'], runs: 1 }]);
   });
 });

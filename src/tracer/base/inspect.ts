@@ -18,9 +18,3 @@ export function request<Result>(session: Session, method: string, parameters: ob
   if (answer === undefined || answer.error !== null) throw answer?.error ?? new Error(`the inspector did not answer ${method}`);
   return answer.result as Result;
 }
-
-/** Prints the address of the inspector and blocks until a debugger has attached. Does nothing if a debugger has opened the inspector. */
-export function waitForDebugger(): void {
-  const inspector = process.getBuiltinModule('node:inspector');
-  if (inspector.url() === undefined) inspector.open(process.debugPort, '127.0.0.1', true);
-}
