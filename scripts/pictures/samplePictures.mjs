@@ -20,4 +20,4 @@ function selectFetch(timeline) {
   return selectMatch(timeline, 'crawler.ts:32 kind:wait > 20 ms', 8);
 }
 
-export const samplePictures = { 'docs/start/timeline': showRun, 'docs/concepts/causes': showCauses };
+export const samplePictures = { 'docs/start/timeline': showRun, 'docs/start/causes': showCauses };

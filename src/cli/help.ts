@@ -98,8 +98,8 @@ a wait pauses for a heap snapshot, which shows what can still end the wait.
   --json       Print one JSON object
   --sarif      Print a SARIF 2.1.0 log, for example for GitHub code scanning
   --markdown   Print at most 2,000 tokens of Markdown, for CI or a coding agent
-  --variables  With --sarif and --markdown: include the inputs of calls, if
-               "run --variables" has recorded them
+  --variables  With --sarif and --markdown: disclose the inputs of calls that
+               "run --variables" has recorded
   --fail-on warning|error|never
                The lowest severity that fails the check. Default: error.
                With never, the exit code is 0 for any trace that opens

@@ -1,4 +1,5 @@
-// Runs `npm test` as on a slow machine: with a third of two cores, and with a throttled browser. It needs root on Linux.
+// Runs the tests outside of test/integration as on a slow machine: with a third of two cores, and with a throttled browser.
+// It needs root on Linux.
 // SLOW_PATHS chooses paths below test/ instead, separated by commas.
 
 import { spawn } from 'node:child_process';

@@ -201,7 +201,7 @@ describe('live timeline', () => {
     expect(await windowText(page)).not.toBe(pausedWindow);
   });
 
-  it('never paints an empty timeline during updates @variant', async () => {
+  it('never paints an empty timeline during updates', async () => {
     const { page, grow } = await openPartialRun(0.2);
     await showOverview(page);
     await waitForPaint(page);

@@ -18,7 +18,7 @@ const server = createServer(async function visit(request, response) {
   response.setHeader('connection', 'close').on('close', () => server.close()).end();
 }).listen(0, '127.0.0.1', () => console.log(server.address().port));`;
 
-it('a race does not take the place of the requests @variant', async () => {
+it('a race does not take the place of the requests', async () => {
   const onOutput = (port: string): void => {
     for (const path of ['a', 'b']) void fetch(`http://127.0.0.1:${port.trim()}/${path}`);
   };

@@ -117,7 +117,7 @@ it('a run without findings has its verdict above the lanes, and its time below t
 it.each([
   ['no finding', ''],
   ['a warning', 'async function forgotten() { await new Promise(() => {}); }\nforgotten();'],
-])('the failed requests of a run with %s are counted once above the lanes, and a click lists them @variant %#', async (name, rest) => {
+])('the failed requests of a run with %s are counted once above the lanes, and a click lists them', async (name, rest) => {
   const server = await openProgram(
     `${name.replace(' ', '-')}.mjs`,
     `import { createServer } from 'node:http';

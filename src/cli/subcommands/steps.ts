@@ -48,8 +48,8 @@ read, wrote or locked, or else how it ended.
                 that don't matter to the finding
   --json        Print one JSON object with all steps, also of a large run
   --svg         Print the picture as SVG
-  --variables   Keep the arguments of calls and the values of "run --variables"
-                in the SVG
+  --variables   Disclose the arguments of calls, and the values that
+                "run --variables" has recorded, in the SVG
 `;
 
 /** As many as a small run can have. */

@@ -87,7 +87,7 @@ it('keeps a failed handler under load at level watch, counts the others, and has
 it.each([
   ['a later version', '3.0.0', library, 'amqplib 3.0.0 passes on is not linked'],
   ['other code', '2.0.0', library.replace('consumer(message)', 'consumer.call(this, message)'), 'its code differs'],
-])('links nothing, and says so, for %s @variant %#', async (_, version, text, note) => {
+])('links nothing, and says so, for %s', async (_, version, text, note) => {
   const cwd = createProject(`channel.consumers.set('all', () => console.log('got')); channel.publish('a', 'a');`, version, text);
   const { trace, stdout } = await recordProject(cwd, '--level=full');
   expect([stdout, sendsOf(trace), handlersOf(trace)]).toEqual(['got\n', [], []]);

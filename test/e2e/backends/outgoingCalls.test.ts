@@ -41,7 +41,7 @@ it('calls have a lane for each route, and their attempts are counted', async () 
   ]);
 });
 
-it('a call is linked with its request through a proxy @variant', async () => {
+it('a call is linked with its request through a proxy', async () => {
   const { messages, strings } = await traceOf('proxied.mjs', await startProxy());
   const linked = Array.from(messages.name).filter((_, row) => messages.basis[row] !== 0 && messages.status[row] === 0);
   expect(

@@ -71,7 +71,7 @@ it.for(
   nodes
     .flatMap((node) => (['full', 'watch'] as const).map((level) => ({ ...node, level })))
     .filter(({ version, level }) => byEffort(version === '26' || (version === '22' && level === 'watch'), true)),
-)('no recorded link is wrong on Node.js $version at level $level @variant %#', async ({ path, version, level }) => {
+)('no recorded link is wrong on Node.js $version at level $level', async ({ path, version, level }) => {
   const counts = { recorded: 0, presumed: 0, unknown: 0, wrongRecorded: 0, wrongPresumed: 0 };
   const basesOfBound = new Set<string | undefined>();
   for (let run = 0; run < runs; run++) await countLinks(path, level, counts, basesOfBound);

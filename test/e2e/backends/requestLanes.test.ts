@@ -17,7 +17,7 @@ it('records the route, the outcome and the end of each request', async () => {
   expect(requests[0].endNs).toBeLessThanOrEqual(requests[1].startNs as number);
 });
 
-it('a scan leaves lanes for known routes, and a session id in a path is masked @variant', async () => {
+it('a scan leaves lanes for known routes, and a session id in a path is masked', async () => {
   const { trace } = await record(['servers/scanned.mjs'], { node: process.execPath });
   const lines = exportLines(trace);
   expect.soft(lines.filter(({ kind }) => kind === 'request').at(-1)?.name).toBe('GET /items/:name');

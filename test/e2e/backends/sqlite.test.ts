@@ -41,7 +41,7 @@ describe.each(nodes)('node:sqlite on Node.js $version', ({ path: node }) => {
   });
 });
 
-it('tells a frequent race once, although its later statements have no line @variant', async () => {
+it('tells a frequent race once, although its later statements have no line', async () => {
   const source = `import { DatabaseSync } from 'node:sqlite';
     const db = new DatabaseSync(':memory:');
     db.exec('CREATE TABLE account AS SELECT 1 AS id, 0 AS balance');

@@ -33,7 +33,7 @@ async function record(source: string, takesHeapSnapshot = false) {
 const recordFailing = lazily(() => record(failing, true));
 
 describe('check', () => {
-  it('prints no error if the reader of its output has gone, and keeps its exit code @variant', async () => {
+  it('prints no error if the reader of its output has gone, and keeps its exit code', async () => {
     const { folder } = await recordFailing();
     const child = spawn(process.execPath, [commandLine, 'check', 'a.ctrace'], { cwd: folder });
     child.stdout.destroy();

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 import { launchHere } from '../support/launchHere.ts';
 
-it('counts a failed request from before two million other records @variant', async () => {
+it('counts a failed request from before two million other records', async () => {
   const cwd = makeFolder({
     'app.mjs': `import { once } from 'node:events';
       import { createServer } from 'node:http';

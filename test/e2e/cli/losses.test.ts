@@ -61,7 +61,7 @@ describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording',
     expect(stderr).toContain('was deleted while the program ran, so there is no trace');
   });
 
-  it.runIf(existsSync('/proc/self/fd'))('stops writing when a child process outlives the run @variant', async () => {
+  it.runIf(existsSync('/proc/self/fd'))('stops writing when a child process outlives the run', async () => {
     const child =
       'async function work() { await null; }\nsetInterval(async () => { for (let call = 0; call < 5000; call++) await work(); }, 50);';
     const parent = `
@@ -82,7 +82,7 @@ describe.each(['mapped', ...onlyThorough('buffered')])('run, with %s recording',
   });
 });
 
-it('names processes and workers that were killed, but not those that the program stopped itself @variant', async () => {
+it('names processes and workers that were killed, but not those that the program stopped itself', async () => {
   const source = `
     import { fork, spawnSync } from 'node:child_process';
     import { once } from 'node:events';

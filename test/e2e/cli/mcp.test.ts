@@ -64,7 +64,7 @@ it('records a command without input, and returns its findings and the end of its
   expect(answer).toContain((await callHere(folder, 'findings', {})).split('Trace: ')[1]);
 });
 
-it('stops a hanging program at the time limit, and answers questions about its waits @variant', async () => {
+it('stops a hanging program at the time limit, and answers questions about its waits', async () => {
   const folder = makeFolder({ 'app.mjs': hanging });
   let answer = '';
   // A busy machine can take longer than the limit to start the program. The limit ends all children of the tool's process.
@@ -100,7 +100,7 @@ it('the answer to a search names the two events whose order decides', () => {
   expect(explorationMarkdown(report)).toMatch(/It fails when .*bank.js:4.* before .*bank.js:5/);
 });
 
-it('stops an exploration at the time limit, and says so @variant', async () => {
+it('stops an exploration at the time limit, and says so', async () => {
   const folder = makeFolder({ 'app.mjs': 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);' });
   const { stdout } = await runCli(folder, 'tool', 'explore', JSON.stringify({ command: ['app.mjs'], timeoutSeconds: 1 }));
   expect(stdout).toMatch(/stopped at the time limit.*increase timeoutSeconds/);
@@ -117,7 +117,7 @@ it.each(onlyThorough('the server is killed'))('stops the program and keeps its t
 });
 
 it.each(['2025-11-25', ...onlyThorough('2026-07-28')])(
-  'reports the progress of a long call, and stops its program and keeps its trace when it is canceled, in the revision %s @variant',
+  'reports the progress of a long call, and stops its program and keeps its trace when it is canceled, in the revision %s',
   async (revision) => {
     const client = new Client(
       { name: 'test', version: '1' },

@@ -194,13 +194,13 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     expect((await findLeaks(folder, 'older.ctrace')).leaks).toEqual([]);
   });
 
-  it('are not in the response of the tool that records for an agent @variant', async () => {
+  it('are not in the response of the tool that records for an agent', async () => {
     const { stdout } = await runWithSecrets(makeProject(), `cli tool record '{"command":["app.mjs"]}'`);
     expect(stdout).toContain('got ***');
     expect(leaksIn(stdout)).toEqual([]);
   });
 
-  it('are not in that response if the other stream interrupts one @variant', async () => {
+  it('are not in that response if the other stream interrupts one', async () => {
     const folder = makeProject();
     const source = `const { API_TOKEN: token } = process.env, pause = () => new Promise((resume) => setTimeout(resume, 200));
       process.stdout.write('got ' + token.slice(0, 9)); await pause(); console.error('between'); await pause(); console.log(token.slice(9));`;
@@ -209,7 +209,7 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     expect([stdout.includes('got ***'), leaksIn(stdout)]).toEqual([true, []]);
   });
 
-  it('are not in a store @variant', async () => {
+  it('are not in a store', async () => {
     const folder = makeProject();
     const register = join(commandLine, '../register.cjs');
     await runWithSecrets(folder, `TRACE_CONCURRENCY_OPTIONS='--store store' "${process.execPath}" --require "${register}" app.mjs`);
@@ -218,7 +218,7 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     expect(leaksIn(stored())).toEqual([]);
   });
 
-  it('are not in the report, the schedule and the page of a search @variant', async () => {
+  it('are not in the report, the schedule and the page of a search', async () => {
     const folder = makeProject();
     const { stdout, stderr } = await runWithSecrets(folder, 'cli explore --json --runs 2 fails.mjs');
     expect(stdout).toContain('Error: *** *** http://***@db.test');
@@ -239,7 +239,7 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
       ],
       ['a search for faults', throwing, ['explore', '--faults', 'crash', '--json', '--runs', '2', '--', ...command]],
       ['the tool that records', throwing, ['tool', 'record', JSON.stringify({ command: ['sh', 'start.sh'] })]],
-    ])('are not in the report of %s @variant', async (_name, code, words) => {
+    ])('are not in the report of %s', async (_name, code, words) => {
       const folder = makeFolder();
       const script = `API_TOKEN=${secrets.variable} node app.mjs`;
       const files = {

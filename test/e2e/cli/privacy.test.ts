@@ -66,7 +66,7 @@ describe('the trace of a program with secrets in commands that are not Node.js',
   it.each([
     { options: [], words: [] },
     { options: ['--record-arguments'], words: ['plainA', 'plainB'] },
-  ])('contains $words with the options $options @variant %#', async ({ options, words }) => {
+  ])('contains $words with the options $options', async ({ options, words }) => {
     const folder = makeFolder({ 'app.cjs': spawns });
     const command = ['sh', '-c', `NAME=plainB "${process.execPath}" app.cjs`];
     expect(await runCliHere(folder, 'run', '--quiet', ...options, '--out', 'a.ctrace', '--', ...command)).toMatchObject({ code: 0 });

@@ -88,7 +88,7 @@ describe('run', () => {
     expect(stderr).toMatch(/^recording .+: 1 thread, \d+ B$/m);
   });
 
-  it('does not wait for a detached child that outlives the program @variant', async () => {
+  it('does not wait for a detached child that outlives the program', async () => {
     const child = 'setTimeout(() => {}, 300_000); console.log(process.pid)';
     const parent = `import { spawn } from 'node:child_process';
       const child = spawn(process.execPath, ['child.mjs'], { detached: true, stdio: ['ignore', 'pipe', 'ignore'] });
@@ -106,7 +106,7 @@ describe('run', () => {
 });
 
 describe('two runs with the same --out', () => {
-  it('are found by that path if the whole job is killed, and the last one counts @variant', async () => {
+  it('are found by that path if the whole job is killed, and the last one counts', async () => {
     const folder = makeFolder({ 'old.mjs': '', 'app.mjs': 'console.log("ready", process.pid); process.stdin.resume()' });
     const runAndKill = async (...args: string[]) => {
       const running = startCli(folder, 'run', '--out', 'a.ctrace', 'app.mjs', ...args);
@@ -132,7 +132,7 @@ describe('two runs with the same --out', () => {
     expect(await read()).toEqual([['app.mjs', 'second'], notice('reading the records in a-2.ctrace-run')]);
   });
 
-  it('keep both traces if they run at the same time @variant', async () => {
+  it('keep both traces if they run at the same time', async () => {
     const folder = makeFolder({ 'app.mjs': 'console.log("ready"); process.stdin.resume()', 'other.mjs': '' });
     const first = startCli(folder, 'run', '--quiet', '--out', 'a.ctrace', 'app.mjs');
     await first.output('ready');

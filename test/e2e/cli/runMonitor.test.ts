@@ -11,7 +11,7 @@ async function gapsOf(folder: string, ...args: readonly string[]): Promise<unkno
 }
 
 describe('run', () => {
-  it('drops the oldest of many short workers at the size limit @variant', async () => {
+  it('drops the oldest of many short workers at the size limit', async () => {
     const worker = 'async function work() { await null } (async () => { for (let n = 0; n < 5000; n++) await work() })()';
     const folder = makeFolder({
       'app.mjs': `import { once } from 'node:events'; import { readdirSync } from 'node:fs'; import { Worker } from 'node:worker_threads';
@@ -24,7 +24,7 @@ describe('run', () => {
     );
   });
 
-  it.runIf(process.platform === 'linux')('reports an untraced process that a shell script has started @variant', async () => {
+  it.runIf(process.platform === 'linux')('reports an untraced process that a shell script has started', async () => {
     const folder = makeFolder({
       'run.sh': `env -u NODE_OPTIONS "${process.execPath}" hidden.mjs\ntrue`,
       // Long enough to be seen twice, also on a busy machine, where the launcher looks less often.

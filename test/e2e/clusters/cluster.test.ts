@@ -85,13 +85,13 @@ if (process.platform !== 'win32') {
     await vi.waitFor(() => expect(pidsIn(output).filter(isRunning)).toEqual([]), { timeout: waitTimeoutMs });
   });
 
-  it('a command waits for a slow reader @variant', async () => {
+  it('a command waits for a slow reader', async () => {
     const rest = '--start "head -c 20000000 /dev/zero; touch done" | (sleep 2; test -e done; echo $?; cat >/dev/null)';
     const line = `"$0" "$1" run --quiet --out run.ctrace ${rest}`;
     expect((await run('/bin/sh', ['-c', line, process.execPath, commandLine], { cwd: makeFolder() })).stdout.trim()).toBe('1');
   });
 
-  it('a node has its time to end also if its shell has ended at once @variant', async () => {
+  it('a node has its time to end also if its shell has ended at once', async () => {
     const cwd = makeFolder();
     const onStop = "process.on('SIGTERM', () => setTimeout(() => { console.log('saved'); process.exit(); }, 700));";
     writeFileSync(join(cwd, 'slow.cjs'), `${onStop} require('net').createServer().listen(0, '127.0.0.1');`);

@@ -54,7 +54,7 @@ it('a result of JSON-RPC has the name and the color of its request', async () =>
   ]);
 });
 
-it('the commands to Redis have names, and are hidden beside publications @variant', async () => {
+it('the commands to Redis have names, and are hidden beside publications', async () => {
   const bulk = (...words: readonly string[]) => words.map((word) => `$${word.length}\r\n${word}\r\n`).join('');
   let subscriber: Socket | undefined;
   const broker = createServer((socket) =>
@@ -84,7 +84,7 @@ it('the commands to Redis have names, and are hidden beside publications @varian
   expect(await namesOf(['PUBLISH', 'votes', 'for me'])).toEqual(expected(true));
 });
 
-it.skipIf(process.platform === 'win32')('a command of a cluster is meant to stay open until Ctrl+C @variant', async () => {
+it.skipIf(process.platform === 'win32')('a command of a cluster is meant to stay open until Ctrl+C', async () => {
   const cwd = projectOf(`setInterval(() => {}, 100);
     setTimeout(() => process.kill(Number(process.argv[2]), 'SIGINT'), 1200);`);
   const args = [commandLine, 'run', '--quiet', '--level=full', '--out=run.ctrace', '--start', `"${process.execPath}" app.cjs $PPID`];
@@ -94,7 +94,7 @@ it.skipIf(process.platform === 'win32')('a command of a cluster is meant to stay
   expect([alone, trace].map((each) => [...keepsProcessOpen.find(each)].length)).toEqual([1, 0]);
 });
 
-it('the panel is told how many messages were too fast for their stacks @variant', async () => {
+it('the panel is told how many messages were too fast for their stacks', async () => {
   const { trace, names } = await pictureOf(`const { port1, port2 } = new MessageChannel();
     function flood() { for (let at = 0; at < 3000; at++) port1.postMessage(at); }
     port2.on('message', (at) => at === 2999 && port2.close());

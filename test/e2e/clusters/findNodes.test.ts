@@ -63,7 +63,7 @@ it('chooses the classes at both ends of a queue of copies, but not the queue, a 
   expect(arrows.slice(0, 2)).toEqual(['chair -> Member 1: motion', 'chair -> Member 2: motion']);
 });
 
-it('finds the actors of a package whose class has no name, and says that it includes the package @variant', async () => {
+it('finds the actors of a package whose class has no name, and says that it includes the package', async () => {
   const { notices, report, arrows } = await runAuto({
     'node_modules/troupe/index.js': `const Player = (module.exports = function (name, act) { this.name = name; this.act = act; });
       Player.prototype.cue = function (line) { setImmediate(() => this.act(line)); };`,
@@ -76,7 +76,7 @@ it('finds the actors of a package whose class has no name, and says that it incl
   expect([report.gaps, arrows]).toEqual([[], ['left -> right: call', 'right -> left: answer']]);
 });
 
-it('chooses the nodes within a simulator, although that has more code @variant', async () => {
+it('chooses the nodes within a simulator, although that has more code', async () => {
   const { report } = await runAuto({
     'main.cjs': `class Player { constructor() { this.other = null; } hit(left) { if (left > 0) setImmediate(() => { this.other.hit(left - 1); }); else this.onEnd(); } }
       class Umpire { call(court) { court.start(); } note() { this.isOver = true; } }
@@ -90,7 +90,7 @@ it('chooses the nodes within a simulator, although that has more code @variant',
   expect(report.suggestedNodes.instances).toEqual(['Player']);
 });
 
-it('chooses a coordinator with the participants that it asks and then tells, although the driver has written the content @variant', async () => {
+it('chooses a coordinator with the participants that it asks and then tells, although the driver has written the content', async () => {
   const { arrows } = await runAuto({
     'main.cjs': `class Diary { write(line) { this.last = line; } }
       class Guest { diary = new Diary(); async ask(plan) { this.diary.write('asked'); return true; } tell(plan) { this.plan = plan; } }
@@ -104,7 +104,7 @@ it('chooses a coordinator with the participants that it asks and then tells, alt
   expect(arrows).toEqual(expect.arrayContaining(['host -> Guest 1: ask', 'host -> Guest 2: tell']));
 });
 
-it('finds the nodes behind the arithmetic of a package, and says that a choice from one direction is presumed @variant', async () => {
+it('finds the nodes behind the arithmetic of a package, and says that a choice from one direction is presumed', async () => {
   const { notices } = await runAuto({
     'node_modules/digits/index.js': 'module.exports = class Digits { add() { this.sum = 1; } };',
     'main.cjs': `const Digits = require('digits');
@@ -115,7 +115,7 @@ it('finds the nodes behind the arithmetic of a package, and says that a choice f
   expect(notices[1]).toContain('chose Peer. This is a guess');
 });
 
-it('finds the nodes that talk through sockets @variant', async () => {
+it('finds the nodes that talk through sockets', async () => {
   const { report } = await runAuto({
     'main.cjs': `const all = [];
       class Peer {
@@ -160,12 +160,12 @@ it('a plain run with several peers in one thread suggests auto', async () => {
   expect(JSON.parse(stderr).suggestedNodes).toMatchObject({ instances: ['auto'], state: [], include: [], command });
 });
 
-it('says that a first run without nodes has failed @variant', async () => {
+it('says that a first run without nodes has failed', async () => {
   expect((await runAuto({ 'main.cjs': 'process.exitCode = 3;' })).notices[1]).toContain('The first run failed, and');
 });
 
 it.skipIf(process.platform === 'win32')(
-  'interrupts the first run as Ctrl+C does, and suggests no class that the second lacks @variant',
+  'interrupts the first run as Ctrl+C does, and suggests no class that the second lacks',
   async () => {
     const files = {
       'main.cjs': `const fs = require('node:fs');
@@ -182,7 +182,7 @@ it.skipIf(process.platform === 'win32')(
   },
 );
 
-it('a class that is named auto keeps its meaning, and its program runs once @variant', async () => {
+it('a class that is named auto keeps its meaning, and its program runs once', async () => {
   const { notices, runs, arrows } = await runAuto({
     'main.cjs': `class auto { honk(other) { other.hear(); } hear() { this.heard = true; } }\nnew auto().honk(new auto());`,
   });
@@ -203,7 +203,7 @@ it('a node is named by the argument that differs, and a message by the field on 
   expect(checkInvariants({ ...loadTrace(trace).trace, invariants: [invariant] })).toMatchObject([{ result: 'violated' }]);
 });
 
-it('a node is named by the id of an object that it gets @variant', async () => {
+it('a node is named by the id of an object that it gets', async () => {
   const source = `class Desk { constructor(id) { this.id = id; } }
     function staff(desk) { return { ask(peer) { peer.take(); }, take() { desk.isBusy = true; } }; }
     const [a, b] = [0, 1].map((id) => staff(new Desk(id)));

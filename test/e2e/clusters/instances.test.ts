@@ -24,10 +24,10 @@ function marksOf({ points, nodes, texts }) {
 }
 
 describe.each(versions)('instances under Node $version', ({ path: node }) => {
-  it('generated clusters have no missing and no false arrow, and each send follows exactly the receives before it @variant', () =>
+  it('generated clusters have no missing and no false arrow, and each send follows exactly the receives before it', () =>
     expectGeneratedArrows(node, 5));
 
-  it('sockets and output belong to their instance, also where all share a pool of connections @variant', async () => {
+  it('sockets and output belong to their instance, also where all share a pool of connections', async () => {
     const { trace } = await record(['--instances', 'Station', 'servers.mjs'], { node, cwd });
     const graph = graphWithOutputOf(loadTrace(trace).trace);
     const pairs = ['12', '13', '21', '23', '31', '32'];
@@ -158,7 +158,7 @@ it('the report says why nodes that are only data have no messages', async () => 
   expect(loadTrace(trace).trace.header.gaps).toEqual([expect.stringContaining('plain data')]);
 });
 
-it('the instances beyond the limit are refused in one sentence, and are no wrong senders @variant', async () => {
+it('the instances beyond the limit are refused in one sentence, and are no wrong senders', async () => {
   const source = `class Cell { constructor(id) { this.id = id; } tell(peer) { this.told = true; peer?.tell(); } }
     const cells = Array.from({ length: 2002 }, (_, id) => new Cell(id));
     cells[1999].tell(cells[0]);
@@ -174,7 +174,7 @@ it('--instances is refused at level watch', async () => {
   );
 });
 
-it('a value that is only passed on is no work, so a forgotten timeout keeps its finding @variant', async () => {
+it('a value that is only passed on is no work, so a forgotten timeout keeps its finding', async () => {
   const findings = collectFindings(await freshTrace('keeps-process-open/example.ts', { instances: ['Cell'] }));
   expect(findings.map(({ rule }) => rule)).toContain('keeps-process-open');
 });

@@ -47,7 +47,7 @@ it('a process that listens on the address of a killed one is the same node', () 
   expect(nodes.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['boss 1', 'helper 1', 'transports.mjs 2']);
 });
 
-it.each(['--keep=1s'])('with %s, a node keeps the name, address and state that it has published at its start @variant', async (keep) => {
+it.each(['--keep=1s'])('with %s, a node keeps the name, address and state that it has published at its start', async (keep) => {
   const ended = await record([keep, 'expiring.mjs'], { node: process.execPath, cwd });
   const { header, threads } = loadTrace(ended.trace).trace;
   expect(header.gaps).toHaveLength(1);

@@ -27,17 +27,14 @@ it.each([
   { variable: ['x', 'follower candidate leader'], member: ['rank', 'Low High'] },
   { frozen: ['stage', 'Idle Done'], imported: ['mood', 'calm angry'] },
   { replaced: ['kind', 'waiting running'], assigned: ['turn', 'mine yours nobody'] },
-] as Record<string, string[]>[])(
-  'a state that the source spells is a band, also in nodes that never change it: %j @variant %#',
-  async (ways) => {
-    const { trace } = await recorded('peers.ts', ...Object.keys(ways));
-    for (const [field, values] of Object.values(ways))
-      expect(bandsOf(trace, field)).toEqual([values, values.split(' ')[0], values.split(' ')[0]]);
-    // The user has not chosen it, so an invariant has nothing to read.
-    const invariants = [{ name: 'never', holds: () => false }];
-    expect(checkInvariants({ ...trace, invariants })).toMatchObject([{ result: 'unknown' }]);
-  },
-);
+] as Record<string, string[]>[])('a state that the source spells is a band, also in nodes that never change it: %j', async (ways) => {
+  const { trace } = await recorded('peers.ts', ...Object.keys(ways));
+  for (const [field, values] of Object.values(ways))
+    expect(bandsOf(trace, field)).toEqual([values, values.split(' ')[0], values.split(' ')[0]]);
+  // The user has not chosen it, so an invariant has nothing to read.
+  const invariants = [{ name: 'never', holds: () => false }];
+  expect(checkInvariants({ ...trace, invariants })).toMatchObject([{ result: 'unknown' }]);
+});
 
 it('a first thread that has started a worker sees each change without an assignment, also after thousands of callbacks', async () => {
   const source = `new (require('node:worker_threads').Worker)('', { eval: true });
@@ -110,7 +107,7 @@ it('--node-state has the first values of an object that a constructor has been g
   expect([bandsOf(trace, 'role'), bandsOf(trace, 'term')]).toEqual([['follower candidate'], ['0 1']]);
 });
 
-it('a band changes no result of --expect @variant', async () => {
+it('a band changes no result of --expect', async () => {
   const starts = [0, 1].flatMap((id) => ['--start', `node ${join(cwd, 'greeting.cjs')} ${id}`]);
   const codeOf = async (expected: string, SWITCH: string): Promise<unknown> => {
     const args = ['explore', '--faults=all', '--no-timeline', '--runs=1', '--duration=1s', '--expect', expected, ...starts];
@@ -120,7 +117,7 @@ it('a band changes no result of --expect @variant', async () => {
     expect([await codeOf('at most one greetings=9', change), await codeOf('at most one greetings=1', change)]).toEqual([0, 1]);
 });
 
-it('a cluster with a warning leads to its values too: those deep in a call, and the number that a node takes over @variant', async () => {
+it('a cluster with a warning leads to its values too: those deep in a call, and the number that a node takes over', async () => {
   const out = join(makeFolder(), 'run.ctrace');
   const { stderr } = await run(process.execPath, [commandLine, 'run', '--out', out, 'calls.cjs'], { cwd });
   expect(stderr).toContain('not-awaited');
@@ -154,7 +151,7 @@ it.each([
   { lines: ['PORT=4001 INDEX=0 node named.cjs', 'PORT=4002 INDEX=1 node named.cjs'], names: /^named 0,named 1$/ },
   { lines: ['node named.cjs', 'node named.cjs 1', 'node named.cjs 2'], names: /^named,named 1,named 2$/ },
   { lines: ['node named.cjs 6000', 'node named.cjs 7000'], names: /^named :\d{5},named :\d{5}$/ },
-])('a command has one name in the output and in the picture, and not that of its timeout: $lines @variant %#', async ({ lines, names }) => {
+])('a command has one name in the output and in the picture, and not that of its timeout: $lines', async ({ lines, names }) => {
   const out = join(makeFolder(), 'run.ctrace');
   const { stdout } = await launchHere(cwd, ['run', '--out', out, ...lines.flatMap((line) => ['--start', line])]);
   const inPicture = graphOf(loadTrace(out).trace).nodes.map(({ name }) => name);

@@ -109,7 +109,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     expect(loadTotals(folder, totalsOfTrace).totals.header.durationNs).toBe(trace.header.durationNs);
   });
 
-  it('a slow step is no stall, unlike the same code on the way to a breakpoint @variant', async () => {
+  it('a slow step is no stall, unlike the same code on the way to a breakpoint', async () => {
     const program = launch(path, blocking, true);
     const debuggee = await program.attach();
     await debuggee.run('start');
@@ -131,7 +131,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     expect(await remainingStops(debuggee)).toEqual(['3 b', '3 c', '4 a', '14 /b']);
   });
 
-  it('a stop in an exit listener runs no queued callbacks @variant', async () => {
+  it('a stop in an exit listener runs no queued callbacks', async () => {
     const [plain, traced] = await Promise.all([false, true].map(async (isTraced) => (await stopAt(22, '', isTraced)).detach()));
     expect(traced).toBe(plain);
   });

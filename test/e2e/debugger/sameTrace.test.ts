@@ -78,12 +78,12 @@ it('random programs, returns that a finally block cancels, and replaced global c
   await expectSameTrace(process.execPath, file, 'full');
 });
 
-it('generators have the same trace under a debugger @variant', () =>
+it('generators have the same trace under a debugger', () =>
   expectSameTrace(process.execPath, join(programs, 'generators/forms.mjs'), 'full'));
 
 describe.each(nodes)('under Node $version', ({ path }) => {
   it.each(['../fixtures/transform/order.mjs', ...onlyThorough('rules/deadlock/nestedLimit.ts')])(
-    '%s has the same trace under a debugger @variant',
+    '%s has the same trace under a debugger',
     (file) => expectSameTrace(path, join(programs, file), 'full'),
   );
 });

@@ -47,5 +47,5 @@ const soakOnly = byEffort(
 );
 
 describe.each(nodes)('under Node $version, a traced program stops like an untraced one', ({ path }) => {
-  it.each(without(Object.keys(steppingCases), [...soakOnly, ...furtherCases]))('for %s @variant %#', (name) => expectSameStops(path, name));
+  it.each(without(Object.keys(steppingCases), [...soakOnly, ...furtherCases]))('for %s', (name) => expectSameStops(path, name));
 });

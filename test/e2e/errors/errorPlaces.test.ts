@@ -56,7 +56,7 @@ const cases: readonly Case[] = [
 ];
 
 describe.each(nodes)('the place of an error, under Node $version', ({ path }) => {
-  it.each(cases)('is known for an error $name @variant %#', (project) => expectPlace(project, path));
+  it.each(cases)('is known for an error $name', (project) => expectPlace(project, path));
 });
 
 it('does not read from a pipe that the stack of an error or a source map names', { timeout: 60_000 }, async () => {

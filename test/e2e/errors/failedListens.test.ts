@@ -115,11 +115,11 @@ it.each([
     'full',
   ],
   ['a server that listens elsewhere at level watch', 'information', retry, 'watch'],
-])('%s is one finding of the severity %s @variant', async (_, severity, code, level) => {
+])('%s is one finding of the severity %s', async (_, severity, code, level) => {
   expect(await findingsOf(code, `--level=${level}`)).toEqual([`${severity} listen-failed 6`]);
 });
 
-it('finds the failure of a worker of a cluster, which Node.js does not publish @variant', async () => {
+it('finds the failure of a worker of a cluster, which Node.js does not publish', async () => {
   const code = `const cluster = (await import('node:cluster')).default;
     if (cluster.isWorker) net.createServer().on('error', () => process.disconnect()).listen(Number(process.env.TAKEN), ${host});
     else cluster.fork({ TAKEN: port });`;

@@ -16,7 +16,7 @@ const errorsOfProgram = async (lines: readonly string[], files = {}): Promise<re
 
 it('node:test: a failed test and hook come before what a passing test provokes', () => checkJudgement(judgedRunners['node:test'], root));
 
-it('node:test: a timeout outside of an async function is reported once, with a line @variant', async () => {
+it('node:test: a timeout outside of an async function is reported once, with a line', async () => {
   const lines = [
     "import { before, describe, it } from 'node:test'; describe('shop', () => {",
     "before((_t, _done) => void setTimeout(() => {}, 20), { timeout: 1 }); it('loads', () => {}); });",
@@ -35,7 +35,7 @@ it('node:test: each call is recorded with its own test', () =>
     `require('node:test')('all', { concurrency: 2 }, (t) => Promise.all([first, second].map((call) => t.test(call.name, bodyOf(call)))));`,
   ));
 
-it('the hang of a child is information only if the test that starts it waits for it and passes @variant', async () => {
+it('the hang of a child is information only if the test that starts it waits for it and passes', async () => {
   const lines = [
     "import { test } from 'node:test'; import assert from 'node:assert'; import { execFile } from 'node:child_process';",
     "const start = (name) => new Promise((resolve) => execFile(process.execPath, [name + '.mjs'], resolve));",
@@ -97,7 +97,7 @@ describe('Vitest', () => {
   });
 });
 
-it('a failed subtest is reported without the test around it, and a passing one is judged by itself @variant', async () => {
+it('a failed subtest is reported without the test around it, and a passing one is judged by itself', async () => {
   const lines = [
     "import { spawnSync } from 'node:child_process'; import { test } from 'node:test';",
     "test('outer', async (t) => {",
@@ -111,7 +111,7 @@ it('a failed subtest is reported without the test around it, and a passing one i
   ]);
 });
 
-it('under an unknown runner that succeeds, only an error that nothing was prepared for is a warning @variant', async () => {
+it('under an unknown runner that succeeds, only an error that nothing was prepared for is a warning', async () => {
   const lines = [
     "import { spawnSync } from 'node:child_process';",
     "spawnSync(process.execPath, ['crash.cjs']);",

@@ -13,7 +13,7 @@ import { runCliHere } from '../support/runCliHere.ts';
 const textsIn = (path) => recordedErrorsOf(loadTrace(path).trace).map(({ facts }) => errorText(facts));
 const handle = `const handle = (name) => { try { throw new Error(['about', name].join(' ')); } catch {} };`;
 
-it.each([['full'], ['watch']])('of concurrent requests, only the failed one has its messages at level %s @variant %#', async (level) => {
+it.each([['full'], ['watch']])('of concurrent requests, only the failed one has its messages at level %s', async (level) => {
   const source = `import { once } from 'node:events'; import { createServer } from 'node:http';
     ${handle}
     const statuses = [200, 400, 500];

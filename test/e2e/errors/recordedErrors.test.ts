@@ -46,7 +46,7 @@ for (let count = 0; count < 200_000; count++) try { throw error; } catch {}`;
   expect(extentOf(trace)).not.toBe('incomplete');
 });
 
-it('a failed request without an error names the budget if that was exceeded @variant', async () => {
+it('a failed request without an error names the budget if that was exceeded', async () => {
   const source = `import { once } from 'node:events'; import { createServer, get } from 'node:http';
 for (let count = 0; count < 5000; count++) try { throw count; } catch {}
 const server = createServer((_request, response) => response.writeHead(500).end());
@@ -59,7 +59,7 @@ server.close();`;
 });
 
 it.each(['request.user.name;', "throw new Error('late');", "require('node:fs').readFileSync('/missing');"])(
-  'an uncaught error of a synchronous handler is printed as without the tracer: %s @variant %#',
+  'an uncaught error of a synchronous handler is printed as without the tracer: %s',
   async (statement) => {
     const source = `function handle(request, response) {\n  ${statement}\n}\nsetImmediate(handle, {}, {});\n`;
     const traced = await recordSource('handler.cjs', source);

@@ -36,7 +36,7 @@ it('tries all orders of a small program first, and a click on an outcome opens i
   ]);
 });
 
-it('says that a search has met its limit, and continues it @variant', async () => {
+it('says that a search has met its limit, and continues it', async () => {
   const w = openWindow({ files: { 'words.cjs': program }, settings: { findings: 'never' } });
   /** Runs the command line that the editor has asked for, with a limit of one run. */
   async function searchOnce() {

@@ -39,52 +39,49 @@ describe('the run button', () => {
     expect([readFileSync(w.path('slow.ts'), 'utf8').split('\n')[0], other.isStopped()]).toEqual(['// edited', false]);
   });
 
-  it.each(['server.cjs', 'npm run dev'])(
-    'restarts %s, which has loaded the file, and runs another file beside it @variant %#',
-    async (name) => {
-      const files = {
-        'package.json': '{"scripts":{"dev":"node server.cjs"}}',
-        'server.cjs': "require('fs').appendFileSync('starts', require('./answer.cjs'));\nsetTimeout(() => {}, 120_000);",
-        'answer.cjs': "module.exports = 'a';",
-        'other.cjs': "require('fs').writeFileSync('other', '');",
-      };
-      const w = openWindow({ settings: quiet, files, isLive: true });
-      const starts = () => readFileSync(w.path('starts'), 'utf8');
-      if (name === 'server.cjs') await w.execute('runCurrentFile', w.uri(name));
-      else await Promise.all([w.execute('runNpmScript'), w.answer('script', 'dev')]);
-      await until(starts);
-      await w.execute('showTimeline');
-      const page = await w.timeline();
-      const source = await page.read();
-      await until(async () => {
-        await source.advance();
-        return (await source.recordedFiles()).files.some(({ path }) => path.endsWith('answer.cjs'));
-      });
+  it.each(['server.cjs', 'npm run dev'])('restarts %s, which has loaded the file, and runs another file beside it', async (name) => {
+    const files = {
+      'package.json': '{"scripts":{"dev":"node server.cjs"}}',
+      'server.cjs': "require('fs').appendFileSync('starts', require('./answer.cjs'));\nsetTimeout(() => {}, 120_000);",
+      'answer.cjs': "module.exports = 'a';",
+      'other.cjs': "require('fs').writeFileSync('other', '');",
+    };
+    const w = openWindow({ settings: quiet, files, isLive: true });
+    const starts = () => readFileSync(w.path('starts'), 'utf8');
+    if (name === 'server.cjs') await w.execute('runCurrentFile', w.uri(name));
+    else await Promise.all([w.execute('runNpmScript'), w.answer('script', 'dev')]);
+    await until(starts);
+    await w.execute('showTimeline');
+    const page = await w.timeline();
+    const source = await page.read();
+    await until(async () => {
+      await source.advance();
+      return (await source.recordedFiles()).files.some(({ path }) => path.endsWith('answer.cjs'));
+    });
 
-      await w.execute('runCurrentFile', w.uri('other.cjs'));
-      await until(() => existsSync(w.path('other')));
-      const { document } = await w.edit('answer.cjs');
-      document.edit({ range: new w.vscode.Range(0, 18, 0, 19), text: 'b' });
-      await w.execute('runCurrentFile');
-      expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
-      await until(() => starts() === 'ab');
-      if (name !== 'server.cjs') return;
+    await w.execute('runCurrentFile', w.uri('other.cjs'));
+    await until(() => existsSync(w.path('other')));
+    const { document } = await w.edit('answer.cjs');
+    document.edit({ range: new w.vscode.Range(0, 18, 0, 19), text: 'b' });
+    await w.execute('runCurrentFile');
+    expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
+    await until(() => starts() === 'ab');
+    if (name !== 'server.cjs') return;
 
-      // A typo ends the server, and its correction starts it again.
-      const restarted = await (await w.timeline()).read();
-      await until(async () => {
-        await restarted.advance();
-        return (await restarted.recordedFiles()).files.some(({ path }) => path.endsWith('answer.cjs'));
-      });
-      document.edit({ range: new w.vscode.Range(0, 0, 0, 0), text: '(' });
-      await w.execute('runCurrentFile', w.uri('answer.cjs'));
-      await until(() => w.contexts.recording === false);
-      document.edit({ range: new w.vscode.Range(0, 0, 0, 1), text: '' });
-      await w.execute('runCurrentFile', w.uri('answer.cjs'));
-      expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
-      await until(() => starts() === 'abb');
-    },
-  );
+    // A typo ends the server, and its correction starts it again.
+    const restarted = await (await w.timeline()).read();
+    await until(async () => {
+      await restarted.advance();
+      return (await restarted.recordedFiles()).files.some(({ path }) => path.endsWith('answer.cjs'));
+    });
+    document.edit({ range: new w.vscode.Range(0, 0, 0, 0), text: '(' });
+    await w.execute('runCurrentFile', w.uri('answer.cjs'));
+    await until(() => w.contexts.recording === false);
+    document.edit({ range: new w.vscode.Range(0, 0, 0, 1), text: '' });
+    await w.execute('runCurrentFile', w.uri('answer.cjs'));
+    expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
+    await until(() => starts() === 'abb');
+  });
 
   it('does not wait for a run that has no records', async () => {
     const w = openWindow({ settings: quiet });

@@ -41,7 +41,7 @@ const leftOf = (path: string) => createCheckReport(loadTrace(path).trace, null).
 const snapshotsOf = (path: string) => observationsOf(loadTrace(path).trace, 'heapSnapshot').map(({ outcome }) => outcome);
 
 describe.each(nodes)('under Node $version', ({ path, version }) => {
-  it('an unread clone of a response is left, but not the copy of a request that fetch keeps @variant', async () => {
+  it('an unread clone of a response is left, but not the copy of a request that fetch keeps', async () => {
     const { trace } = await record(['bodies.mjs'], { node: path, cwd: makeProject() });
     // Node.js 26 clones a body without calling `tee`, so the tracer does not learn of either copy.
     if (version === '26') expect(leftOf(trace)).toEqual([]);
@@ -80,7 +80,7 @@ describe.each(nodes)('under Node $version', ({ path, version }) => {
     expectAnnounced(leftOf(trace), 'collected.mjs');
   });
 
-  it('work without an await is left at the line that has started it @variant', async () => {
+  it('work without an await is left at the line that has started it', async () => {
     const { trace } = loadTrace((await recordWithSnapshot(['callbacks.mjs'], { node: path, cwd: makeProject() })).trace);
     const { left } = createCheckReport(trace, null);
     expectAnnounced(left, 'callbacks.mjs');
@@ -100,7 +100,7 @@ import { transaction } from 'library';
 new Writable({ write: (_chunk, _encoding, done) => done() }).write('text');
 await transaction(async () => await new Promise(setImmediate));`;
 
-  it('what the passing tests of a run provoke is not left, but what any program has is left if the run fails @variant', async () => {
+  it('what the passing tests of a run provoke is not left, but what any program has is left if the run fails', async () => {
     const tested = `import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 test('writes', () => void new PassThrough().write('text'));`;
@@ -110,7 +110,7 @@ test('writes', () => void new PassThrough().write('text'));`;
     expect(await kindsLeftBy('failed.mjs')).toEqual(['stream', 'dropped-promise']);
   });
 
-  it('a healthy run leaves nothing, not even what any program has, and a tidy one gets no heap snapshot @variant', async () => {
+  it('a healthy run leaves nothing, not even what any program has, and a tidy one gets no heap snapshot', async () => {
     const cwd = makeProject({ 'ordinary.mjs': ordinary });
     const { trace } = await recordWithSnapshot([join(programs, 'inSequence.cjs'), 'tidy.mjs', 'ordinary.mjs'], { node: path, cwd });
     expect([leftOf(trace), snapshotsOf(trace)]).toEqual([[], []]);
@@ -177,7 +177,7 @@ it('"check PID" and a stop take a snapshot each, and the signal still ends the p
   expect(createCheckReport(loadTrace(trace).trace, null).findings.map(({ rule }) => rule)).not.toContain('event-loop-blocked');
 });
 
-it('a process does not wait for the holders when the run folder is gone @variant', async () => {
+it('a process does not wait for the holders when the run folder is gone', async () => {
   const source =
     "require('fs').rmSync('run.ctrace-run', { recursive: true });\nconsole.log(process.pid);\nvoid (async () => await new Promise(() => {}))();";
   const { report } = await start(makeProject({ 'cleans.cjs': source }), 'cleans.cjs');
@@ -190,7 +190,7 @@ it.runIf(process.platform === 'linux')('"check" says in one line that its output
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^trace-concurrency: stdout: cannot be written: .*\n$/)]);
 });
 
-it('a child that its parent kills gets no snapshot, and a large heap none by itself @variant', async () => {
+it('a child that its parent kills gets no snapshot, and a large heap none by itself', async () => {
   const cwd = makeProject({
     'parent.cjs': `const child = require('child_process').spawn(process.execPath, ['holders.mjs', 'stay']);
 child.stdout.once('data', () => child.kill());
@@ -205,7 +205,7 @@ void (async () => await new Promise(() => {}))();`,
   ]);
 });
 
-it('ten thousand streams take few records and are a lower bound, and a lock has no release that was not recorded @variant', async () => {
+it('ten thousand streams take few records and are a lower bound, and a lock has no release that was not recorded', async () => {
   const source = `const { Readable } = require('stream');
 for (let count = 0; count < 1e4; count++) new Readable({ read() {} }).push('text');
 const file = { lock: (_name, done) => setImmediate(done) };
@@ -217,7 +217,7 @@ file.lock('job', () => setImmediate(() => {}));`;
   expect(lock?.steps.map(({ message }) => message.split(',')[0])).toEqual(['requested', 'granted']);
 });
 
-it('a signal ends a program with a waiting call also while a read blocks its event loop @variant', async () => {
+it('a signal ends a program with a waiting call also while a read blocks its event loop', async () => {
   const source = `const fs = require('fs');
 void (async () => await new Promise(() => {}))();
 setTimeout(() => { fs.writeSync(1, String(process.pid)); fs.readSync(0, Buffer.alloc(1)); }, 100);`;

@@ -112,7 +112,7 @@ const settled = expect.objectContaining({ message: expect.stringMatching(/^settl
 it.each([
   ...['pool', 'earlyJobs', 'timer', ...onlyThorough('waitAsync', 'timeout', 'busy')].map((twin) => ['sleepers.mjs', twin]),
   ['mailbox.mjs', 'a reader that comes late'],
-])('the sleeping workers of %s are no error with: %s @variant', async (program, TWIN) => {
+])('the sleeping workers of %s are no error with: %s', async (program, TWIN) => {
   const { report, stop } = startRunning(program, { TWIN });
   await vi.waitFor(() => expect(report().waiting).toContainEqual(settled), patiently);
   expect(errorsOf(report())).toEqual([]);
@@ -120,7 +120,7 @@ it.each([
 });
 
 // A stop has that effect if the worker has woken up after the last record of the main thread.
-it('an idle pool is no deadlock if it is unknown which notify has woken it @variant', async () => {
+it('an idle pool is no deadlock if it is unknown which notify has woken it', async () => {
   const { report, stop } = startRunning('sleepers.mjs', { TWIN: 'pool', IS_LATE: 'true' });
   await vi.waitFor(() => expect(report().waiting).toContainEqual(settled), patiently);
   const { trace } = (await stop()).index;

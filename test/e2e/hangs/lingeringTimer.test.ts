@@ -6,7 +6,7 @@ import { translateText } from '../../../src/text/translate.ts';
 import { recordProject } from '../../support/runners/checkJudgement.ts';
 import { root } from '../support/runs.ts';
 
-it('a timer of timers/promises that has lost a race is a warning, with advice to pass a signal @variant', async () => {
+it('a timer of timers/promises that has lost a race is a warning, with advice to pass a signal', async () => {
   const lines = [
     "import { setTimeout } from 'node:timers/promises';",
     "async function giveUp() { await setTimeout(2000); throw new Error('late'); }",

@@ -17,17 +17,14 @@ describe('a program that exits right after its requests', () => {
   const second = 'forks[(i + 1) % 3]';
   const exit = 'setImmediate(() => process.exit(0));';
 
-  it.each([exit, "require('node:timers/promises').setTimeout(1).then(() => process.exit(0));"])(
-    'has a deadlock with %s @variant %#',
-    async (code) => {
-      expect((await run(meal(second) + code)).errors).toEqual(['deadlock']);
-    },
-  );
+  it.each([exit, "require('node:timers/promises').setTimeout(1).then(() => process.exit(0));"])('has a deadlock with %s', async (code) => {
+    expect((await run(meal(second) + code)).errors).toEqual(['deadlock']);
+  });
 });
 
 describe('a computed lock', () => {
   it.each(['forks[right(i)]', 'rightFork(i)', 'nextFork()', '(i < 2 ? rightFork(i) : forks[right(2)])', 'forks[(calls++, ++turn % 3)]'])(
-    '%s is part of a deadlock, and is evaluated once @variant %#',
+    '%s is part of a deadlock, and is evaluated once',
     async (second) => expect(await run(meal(second))).toMatchObject({ errors: ['deadlock'], calls: 3 }),
   );
 

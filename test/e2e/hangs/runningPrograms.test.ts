@@ -27,7 +27,7 @@ it('check PID reports a deadlock and who waits, and the program continues', asyn
   expect(text).toContain('Waiting now 2 calls of transfer have waited … at transfers.mjs:20 for mutexes[to].acquire(), which transfer');
 });
 
-it('a forgotten response is listed, and consumers and long polls are not accused @variant', async () => {
+it('a forgotten response is listed, and consumers and long polls are not accused', async () => {
   const { report, stop } = startRunning('server.mjs');
   await vi.waitFor(() => expect(waits(report(), false)).not.toEqual([]), patiently);
   const last = report();
@@ -50,7 +50,7 @@ it('a forgotten response is listed, and consumers and long polls are not accused
   expect(stopped.analysis.findings.list().map(({ rule }) => rule)).not.toContain('keeps-process-open');
 });
 
-it('a wait whose reason is known is listed with it @variant', async () => {
+it('a wait whose reason is known is listed with it', async () => {
   const { report } = startRunning('reasons.mjs');
   const expected = [
     /^copy has waited .* transform took a path here that does not call done/,
@@ -79,7 +79,7 @@ const hangRules = ['deadlock', 'resource-exhausted', 'never-settled'];
 const sample = ['resource-exhausted/unreadOutput.ts'];
 
 // As the editor follows a run.
-it.each(byEffort(sample, corpus))('%s has no hang while it runs that it does not have at its end @variant', async (program) => {
+it.each(byEffort(sample, corpus))('%s has no hang while it runs that it does not have at its end', async (program) => {
   const source = readFileSync(join(corpusFolder, program), 'utf8');
   const { child, cwd, closed, folder } = start(join(corpusFolder, program));
   await vi.waitFor(() => expect(existsSync(join(folder, 'run.json')) || child.exitCode !== null).toBe(true), {

@@ -7,7 +7,7 @@ import { expectSameEnd } from '../support/unsettledEnd.ts';
 
 describe.each(nodes)('unsettled top-level await under Node $version', ({ path }) => {
   // A heap snapshot takes most of a second. It must not disturb an exit listener.
-  it.each(['detached.mjs', 'listener.mjs', 'settles.mjs', 'typed.mts'])('%s ends the same way when traced @variant %#', (name) =>
+  it.each(['detached.mjs', 'listener.mjs', 'settles.mjs', 'typed.mts'])('%s ends the same way when traced', (name) =>
     expectSameEnd(name, path, isThorough || name === 'listener.mjs'),
   );
 });

@@ -58,7 +58,7 @@ describe('random programs with locks and connections', () => {
   it.each([
     ['app.mjs', '--level=full'],
     ['app.mts', '--variables'],
-  ])('have the same output, steps, waits, locks and findings in both forms, as %s with %s @variant %#', async (name, option) => {
+  ])('have the same output, steps, waits, locks and findings in both forms, as %s with %s', async (name, option) => {
     const answer = async (form: Form) => answersFor(name, programOf(await sampled, form), [option]);
     const [withUsing, withFinally] = await Promise.all([answer('using'), answer('finally')]);
     expect(withUsing).toEqual(withFinally);

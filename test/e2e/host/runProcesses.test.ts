@@ -85,7 +85,7 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     ['', {}],
     [', although the program ignores SIGTERM', { IGNORE_SIGTERM: '1' }],
   ])(
-    'ends all processes of the program, including detached ones, when its parent is killed%s @variant %#',
+    'ends all processes of the program, including detached ones, when its parent is killed%s',
     async (_name, more) => {
       const { folder, parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1', ...more });
       expect(pids.filter(isRunning)).toEqual(pids);
@@ -126,7 +126,7 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     expect(String(stderr)).toContain('no-such-command: can');
   });
 
-  it('ends the remaining children when the program and its parent are killed at the same time @variant', async () => {
+  it('ends the remaining children when the program and its parent are killed at the same time', async () => {
     const { parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1' });
     process.kill(launcher, 'SIGSTOP');
     process.kill(parentPid, 'SIGKILL');
@@ -159,7 +159,7 @@ describe.runIf(isLinux)('liveWriters', () => {
 });
 
 describe.runIf(process.platform !== 'win32')('run, without a lifeline', () => {
-  it('continues when its parent is killed @variant', async () => {
+  it('continues when its parent is killed', async () => {
     const { parentPid, launcher, pids } = await startProcesses({});
     process.kill(parentPid, 'SIGKILL');
     await waitFor(() => !isRunning(parentPid), 'the parent to end');

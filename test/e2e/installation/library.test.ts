@@ -148,7 +148,7 @@ it('changes no global and adds no listener when it is imported', () => {
   expect(execFileSync(process.execPath, ['-p', `String(eval(${JSON.stringify(script)}))`], { cwd: root, encoding: 'utf8' })).toBe('true\n');
 });
 
-it('has examples that pass a strict compiler, and that fail only for a faulty program @variant', async () => {
+it('has examples that pass a strict compiler, and that fail only for a faulty program', async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   mkdirSync(join(cwd, 'node_modules'));

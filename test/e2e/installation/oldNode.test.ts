@@ -37,7 +37,7 @@ describe('under a Node.js that is too old', () => {
 
 describe('--node with a command', () => {
   it.each<readonly [string, string]>([['node', 'first/node'], ...onlyThorough(['node24', 'bin/node24'], ['./node24', 'node24'])])(
-    '%s is the node of the command, and the current folder is not put on the PATH @variant',
+    '%s is the node of the command, and the current folder is not put on the PATH',
     async (option, file) => {
       const { cwd, env, addSupportedNode } = withWarmCache(makeMachine());
       addSupportedNode(file);

@@ -44,7 +44,7 @@ it('a command on the PATH needs no "--", gets its arguments as they are, and run
   expect(JSON.parse(readFileSync(join(project, 'printed'), 'utf8'))).toEqual([chosen, ...words]);
 });
 
-it('"run npm test" records the script, also beside a folder npm, but a script with the name of a command is still a program @variant', async () => {
+it('"run npm test" records the script, also beside a folder npm, but a script with the name of a command is still a program', async () => {
   const manifest = JSON.stringify({ scripts: { test: 'node main.cjs' } });
   const cwd = makeProject({ 'package.json': manifest, 'main.cjs': 'process.exitCode = 3;', 'npx.ts': 'process.exitCode = 4;' });
   mkdirSync(join(cwd, 'npm'));
@@ -53,7 +53,7 @@ it('"run npm test" records the script, also beside a folder npm, but a script wi
   expect(JSON.stringify(exportLinesOf(join(cwd, 'run.ctrace'), 'lane'))).toContain('main.cjs');
 });
 
-it('with --keep, a process that has waited until it was killed does not expire at once @variant', async () => {
+it('with --keep, a process that has waited until it was killed does not expire at once', async () => {
   const cwd = makeProject({
     // The parent makes the last record of the child an hour old, and leaves the launcher time for a look after the end.
     'parent.cjs': `const fs = require('fs');
@@ -94,7 +94,7 @@ it('Stop Program ends a program and its child, and the trace says what they wait
   expect([isRunning(Number(readFileSync(ready, 'utf8'))), existsSync(join(cwd, 'run.ctrace-run'))]).toEqual([false, false]);
 });
 
-it('where processes are not sampled, one that a shell has started is known to have waited until it was stopped @variant', async () => {
+it('where processes are not sampled, one that a shell has started is known to have waited until it was stopped', async () => {
   const manifest = JSON.stringify({ type: 'module', scripts: { start: 'node hang.ts' } });
   const cwd = makeProject({ 'package.json': manifest, 'unsampled.cjs': "require('os').platform = () => 'darwin';" });
   copyFileSync(join(programs, 'platforms/hang.ts'), join(cwd, 'hang.ts'));

@@ -52,7 +52,7 @@ describe.each(nodes)('on Node.js $version, the steps have the output in order, w
     expectLaw(node, generateQueueProgram(createRandom(`${seed} ${number} ${format}`), format, size)),
   );
 
-  it.each(Object.entries(examples))('for %s @variant %#', (_title, files) => expectLaw(node, files));
+  it.each(Object.entries(examples))('for %s', (_title, files) => expectLaw(node, files));
 
   it('for writes that end no line, each of which is a linePart', async () => {
     const source = `const { Worker, isMainThread } = require('node:worker_threads');

@@ -54,7 +54,7 @@ it('run and check name the chosen fields that nothing had', async () => {
   expect(loadTrace(join(cwd, 'run.ctrace')).trace.header).toMatchObject({ gaps: { length: 3 }, unmatchedOptions: 3 });
 });
 
-it('a state that is an object gets the advice to name one of its fields @variant', async () => {
+it('a state that is an object gets the advice to name one of its fields', async () => {
   const app = "function vote(n) { if (n.job?.step !== 'a' && n.job?.step !== 'b') n.job = { step: 'b' } } vote({})";
   expect((await runFiles({ 'app.js': app }, '--node-state=job', 'app.js')).stderr).toMatch(/--node-state\s+job\.FIELD/);
 });

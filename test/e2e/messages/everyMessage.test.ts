@@ -29,7 +29,7 @@ it.each(seeds)('no message is missing if only one side sends, or a node is kille
 it.each([
   { diesAfter: 4, bursts: [[2], [2], [0], [2], [1], [0], [0]], isNamed: false, pauseMs: 0 },
   { diesAfter: 6, bursts: [[1], [2, 0], [0, 0], [1, 1, 0]], isNamed: true, pauseMs: 10 },
-])('no message is missing if a handler of postMessageToThread kills the process @variant %#', ({ diesAfter, bursts, ...options }) => {
+])('no message is missing if a handler of postMessageToThread kills the process', ({ diesAfter, bursts, ...options }) => {
   const host = { bursts: [], answers: false, diesAfter };
   const guest = { bursts, answers: false, diesAfter: 0 };
   return expectEveryMessage([{ transport: 'workerMessage', hasWorker: true, host, guest, ...options }]);

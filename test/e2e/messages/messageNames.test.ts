@@ -108,13 +108,13 @@ it('invariants are checked on followed states', async () => {
   expect(invariants).toMatchObject([{ result: 'holds' }, { result: 'violated' }]);
 });
 
-it('a diagram has the messages of a WebSocket on which only the client of node:http sends @variant', async () => {
+it('a diagram has the messages of a WebSocket on which only the client of node:http sends', async () => {
   const ended = await record(['--level=full', 'oneWayWebSocket.mjs'], { node: process.execPath, cwd });
   const arrows = Array.from((await exportText(ended.trace, 'mermaid')).matchAll(/>>n\d: (\w.*)/g), ([, label]) => label);
   expect(arrows).toEqual(['propose', 'commit']);
 });
 
-it('a diagram hides the handshakes of protocols, but no message that the program has named or sent @variant', async () => {
+it('a diagram hides the handshakes of protocols, but no message that the program has named or sent', async () => {
   const ended = await record(['--level=full', 'handshakes.mjs'], { node: process.execPath, cwd });
   const stdout = await exportText(ended.trace, 'mermaid');
   const arrows = Array.from(stdout.matchAll(/>>n\d: (\w.*)/g), ([, label]) => label);

@@ -57,7 +57,7 @@ it('a publication has its values, and is linked although it is the first command
   expect(labels).toEqual(['vote(4)']);
 });
 
-it('a call of gRPC and its answer have the values of their objects @variant', async () => {
+it('a call of gRPC and its answer have the values of their objects', async () => {
   // It stands in for the package, with the files and methods that the tracer observes.
   const grpc = {
     'client-interceptors': `class Call { methodDefinition = {}; sendMessageWithContext(_, { term }) { this.call.sendMessageWithContext(_, Buffer.of(term)) } }

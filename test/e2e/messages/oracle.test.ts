@@ -21,7 +21,7 @@ it('the programs have each link, each way to end and both levels', () => {
   expect(new Set(features)).toEqual(new Set(['full', 'watch', 'worker', 'ipc', 'port', 'tcp', ...ends]));
 });
 
-it.each(plans)('the trace of program $seed has its steps, their times and their order @variant %#', async ({ plan }) => {
+it.each(plans)('the trace of program $seed has its steps, their times and their order', async ({ plan }) => {
   const folder = realpathSync(makeFolder());
   const { trace } = await record(preparePlan(plan, folder), { node: process.execPath });
   expect(judge(plan, folder, trace).problems).toEqual([]);

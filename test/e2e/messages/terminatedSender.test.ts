@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { record, recordSource } from '../support/record.ts';
 import { exportLinesOf } from '../support/runs.ts';
 
-it('each message that is posted or broadcast has its sender and its name, and none is invented @variant', async () => {
+it('each message that is posted or broadcast has its sender and its name, and none is invented', async () => {
   const files = ['nodes/terminatedSender.mjs', 'nodes/terminatedBroadcaster.mjs'];
   const { trace } = await record(['--level', 'full', 'inSequence.cjs', ...files], { node: process.execPath });
   const messages = exportLinesOf(trace, 'message').map(

@@ -68,7 +68,7 @@ describe.each(nodes)('messages under Node $version', ({ path }) => {
     ]);
   });
 
-  it('a message from or to an untraced program has the address of that program @variant', async () => {
+  it('a message from or to an untraced program has the address of that program', async () => {
     const traced = await record(['untracedPeers.mjs'], { node: path, cwd: `${programs}/transports` });
     const { pid, httpPort, echoPort } = JSON.parse(traced.stdout) as Readonly<Record<string, number>>;
     const messages = exportLines(traced.trace).filter((line) => line.type === 'message');

@@ -26,7 +26,7 @@ const compilers = {
 const soakOnly = byEffort(['TypeScript for ES2022', 'esbuild, minified'], []);
 
 it.each(without(Object.entries(compilers), soakOnly))(
-  'the async functions from %s are tasks with their names and lines @variant %#',
+  'the async functions from %s are tasks with their names and lines',
   (name, compiler) => expectTasks(name, compiler),
 );
 
@@ -36,7 +36,7 @@ it.each([withOwnTypeScript('es2016'), ...onlyThorough(withEsbuild({}))])(
 );
 
 it.each(['es2016', ...onlyThorough('es2022', 'es5')])(
-  'the callers of an error are only lines of the source, for the target %s @variant',
+  'the callers of an error are only lines of the source, for the target %s',
   async (target) => {
     const text = `async function send() {\n  throw new Error('no'); // 2\n}\nasync function main() {\n  await send(); // 5\n}\nmain(); // 7\n`;
     const cwd = writeProject({ 'app.js': withOwnTypeScript(target)(text) });

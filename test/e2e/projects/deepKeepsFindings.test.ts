@@ -60,7 +60,7 @@ it.each([
   ],
   ['listeners', 'globalThis.a = new AbortController(); for (let i = 0; i < 20; i++) kit.listen(a.signal);', 'listeners', /by kit/, 8],
   ['writes', `await Promise.all([kit.save('a'), kit.save('b')]);`, 'overlapping-writes', /a.txt/, 9],
-])('keeps what a plain run says about %s @variant %#', async (_, body, kind, text, line) => {
+])('keeps what a plain run says about %s', async (_, body, kind, text, line) => {
   const [plain, deep] = await Promise.all([run(body), run(body, '--deep')]);
   const expected = { what: `${kind} app.cjs:2`, text: expect.stringMatching(text) };
   expect(plain.entries).toContainEqual(expect.objectContaining(expected));

@@ -11,7 +11,7 @@ import { check, hang, markedLine, writeProject } from './project.ts';
 
 describe.each(nodes)('under Node $version', ({ path: node }) => {
   it.each(without(Object.entries(forms), byEffort(furtherForms, [])))(
-    'run executes %s like its own tool, and finds its hang @variant %#',
+    'run executes %s like its own tool, and finds its hang',
     async (_name, form) => {
       const { trace, ...traced } = await record([form.entry ?? 'app.ts'], { node, cwd: writeProject(form.files) });
       expect(traced).toEqual({ stdout: stdoutOf(form), stderr: '', code: 0, signal: null });
@@ -20,7 +20,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     },
   );
 
-  it('keeps the format and the imports of Node.js if the command is node @variant', async () => {
+  it('keeps the format and the imports of Node.js if the command is node', async () => {
     const cwd = writeProject({
       'package.json': {},
       'tsconfig.json': { compilerOptions: { module: 'commonjs', target: 'es2020' } },
@@ -42,7 +42,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     expect((await record(['--', node, 'app.ts'], { node, cwd: writeProject(files) })).stdout).toContain('S { n: 1 } 0 2');
   });
 
-  it.each(['module', 'commonjs'])('instruments a file without an extension, of type %s @variant %#', async (type) => {
+  it.each(['module', 'commonjs'])('instruments a file without an extension, of type %s', async (type) => {
     const files = {
       'package.json': { type },
       fix: '#!/usr/bin/env node\nasync function stuck() {\n  await new Promise(() => {}); // HERE\n}\nstuck();',

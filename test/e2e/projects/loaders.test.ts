@@ -16,7 +16,7 @@ const withFallback = {
   'runner.cjs': "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });",
 };
 
-it('the rules see through the imports and wrappers in the CommonJS of tsx @variant', async () => {
+it('the rules see through the imports and wrappers in the CommonJS of tsx', async () => {
   const source = `import { setTimeout as sleep } from 'node:timers/promises';
 import { store } from './store';
 const isAdmin = async () => false;
@@ -59,7 +59,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     expect(check((await record(['--', node, ...args], { node, cwd })).trace).findings).toEqual(['never-settled a.cjs:2']);
   });
 
-  it('an import that Node.js refuses still fails if the program has a loader to fall back to @variant', async () => {
+  it('an import that Node.js refuses still fails if the program has a loader to fall back to', async () => {
     const cwd = writeProject({ ...withFallback, 'package.json': {} });
     const args = ['--no-warnings', '-r', './own.cjs', 'runner.cjs'];
     const { stdout } = await record(['--', node, ...args], { node, cwd });

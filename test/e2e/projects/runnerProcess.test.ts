@@ -29,7 +29,7 @@ it('the runner joins its ticks and reactions, and the critical path leads throug
   expect(new Set(Array.from(criticalPath(trace), ({ thread }) => thread))).toEqual(new Set([0, 1, 2]));
 });
 
-it("the user's code in the runner is recorded in full @variant", async () => {
+it("the user's code in the runner is recorded in full", async () => {
   const reporter = `async function forgotten() { await new Promise(() => {}); }
     export default async function* report(events) { forgotten(); for await (const { type } of events) yield type; }`;
   const trace = await runTests({ 'a.test.cjs': test, 'reporter.mjs': reporter }, '--test-reporter=./reporter.mjs');

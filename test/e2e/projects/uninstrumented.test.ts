@@ -51,7 +51,7 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], ...RegE
 };
 
 describe('the trace says what is missing', () => {
-  it.each(Object.entries(cases))('for %s @variant', async (_name, [files, args, ...texts]) => {
+  it.each(Object.entries(cases))('for %s', async (_name, [files, args, ...texts]) => {
     const { trace } = await record(args, { node, cwd: writeProject(files) });
     expect(check(trace).missing).toEqual(texts.map((text) => expect.stringMatching(text)));
   });
@@ -69,7 +69,7 @@ describe('the trace says what is missing', () => {
     expect(check(trace).missing.join().includes('may need a compiler')).toBe(isAdvised);
   });
 
-  it('for a file that was loaded before register @variant', async () => {
+  it('for a file that was loaded before register', async () => {
     const cwd = writeProject({ 'setup.js': stuck, 'app.js': 'process.exitCode = 1;' });
     const env = { ...process.env, TRACE_CONCURRENCY_OPTIONS: '--level full --traces traces' };
     await run(node, ['-r', './setup.js', '-r', `${root}/dist/register.cjs`, 'app.js'], { cwd, env });

@@ -79,7 +79,7 @@ const driver = `
   }
   waitFor(steps.length);`;
 
-it('reports exactly the accesses that race with an earlier one @variant', async () => {
+it('reports exactly the accesses that race with an earlier one', async () => {
   const programs = await fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), {
     numRuns: 80,
     seed: Number(process.env.TEST_SEED ?? 1),

@@ -78,7 +78,7 @@ it.each([
   '(a) => { for (const { 3: x } of [a]); }',
   '(a) => { const [{ 3: x }] = [a]; }',
   '(a) => { const [, , , x] = a; }',
-])('does not pass over the read of %s in silence @variant %#', async (read) => {
+])('does not pass over the read of %s in silence', async (read) => {
   await expectUnchecked('a[3] = 1', `const read = ${read}; read(a)`);
 });
 
@@ -142,7 +142,7 @@ describe('a race that cannot be checked', () => {
     ['WebAssembly', ['--variables'], 'new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });'],
     ['vm context', ['--variables'], `process.getBuiltinModule('vm').runInNewContext('new Int8Array(b)', { b: a.buffer })[0];`],
     ['first 200,000 operations', ['--variables'], 'for (let i = 0; i < 200_000; i++) Atomics.add(a, 0, 1);'],
-  ])('says "%s", and is no finding @variant %#', async (reason, options, code) => {
+  ])('says "%s", and is no finding', async (reason, options, code) => {
     const source = `import { isMainThread, Worker, workerData } from 'node:worker_threads';
       const a = workerData ?? new Int32Array(new SharedArrayBuffer(4));
       if (isMainThread) { ${code} new Worker(import.meta.filename, { workerData: a }); }

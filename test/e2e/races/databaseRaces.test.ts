@@ -65,7 +65,7 @@ it('draws both reads of a result that was used twice', async () => {
   expect(stdout.match(/SELECT|DELETE/g)).toEqual(['SELECT', 'SELECT', 'DELETE', 'DELETE']);
 });
 
-it('says that a hot loop has left commands unchecked @variant', async () => {
+it('says that a hot loop has left commands unchecked', async () => {
   const source = `const one = new (require('node:sqlite').DatabaseSync)(':memory:').prepare('SELECT 1');
     for (let count = 0; count < 100_000; count++) one.get();`;
   const { cwd, trace } = await recordSource('main.cjs', source, ['--level=full']);

@@ -36,11 +36,11 @@ async function compare(program) {
 }
 
 it.each(first)('%s has the warnings and the marked steps of a plain run', compare);
-it.each(others)('%s has the warnings and the marked steps of a plain run @variant', compare);
+it.each(others)('%s has the warnings and the marked steps of a plain run', compare);
 
 /** Their rules ask whether anything was recorded between two steps. Values must not count. */
 it.each(['context-lost/onPurpose.ts', 'pending-promises-grow/timeouts.ts'])(
-  'the correct program %s gets no finding of its rule @variant %#',
+  'the correct program %s gets no finding of its rule',
   async (program) => {
     const { trace: path } = await record(['--variables', join(corpusFolder, program)], { node: process.execPath, cwd: makeFolder() });
     expect(findingsWithoutInputs(loadTrace(path).trace).filter(({ rule }) => program.startsWith(`${rule}/`))).toEqual([]);

@@ -151,7 +151,7 @@ it.each(examples)('judges %s', async (title, _first, _body, expected) => {
 it.each([
   ['two calls', 'await Promise.all([buy(3), buy(7)]);', /^ +buy\(3\) +buy\(7\)$/m, 'buy(7)'],
   ['a call and its starter', 'const first = buy(3); await save((await load()) - 7); await first;', /^ +main +buy\(3\)$/m, 'main()'],
-])('why names %s and not their async helpers, and gives each one lane @variant %#', async (_title, body, head, writer) => {
+])('why names %s and not their async helpers, and gives each one lane', async (_title, body, head, writer) => {
   const cwd = makeFolder();
   const program = `let stock = 50;
     const load = async () => { await null; return stock; };

@@ -62,7 +62,7 @@ describe('attach', () => {
     expect(await ask(program)).toBe('inspector false, child false, probes false');
   });
 
-  it('stops recording if it is killed, and refuses to attach again, before and after @variant', async () => {
+  it('stops recording if it is killed, and refuses to attach again, before and after', async () => {
     const program = await startProgram();
     const cli = await attach(program);
     await expectRefusal(program, 'it is already being recorded');
@@ -72,7 +72,7 @@ describe('attach', () => {
     expect(await ask(program)).toContain('inspector false');
   });
 
-  it('leaves an open inspector open, and ends with the program @variant', async () => {
+  it('leaves an open inspector open, and ends with the program', async () => {
     const { server, port } = await listen();
     server.close();
     const program = await startProgram([`--inspect=${port}`]);
@@ -82,7 +82,7 @@ describe('attach', () => {
     expect((await cli.ended).stderr).toContain('Exit code 0');
   });
 
-  it('leaves the inspector of a blocked process closed if it is cancelled @variant', async () => {
+  it('leaves the inspector of a blocked process closed if it is cancelled', async () => {
     const folder = makeFolder();
     const code = `console.log('ready');
       while (!fs.existsSync('continue')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
@@ -126,13 +126,13 @@ describe('attach', () => {
     expect(await cli.ended).toMatchObject({ code: 125, stderr: expect.stringContaining('enter "exec process._debugEnd()"') });
   });
 
-  it('ends if the program handles the signal itself @variant', async () => {
+  it('ends if the program handles the signal itself', async () => {
     const program = await startProgram(['--inspect-port=0', preload("process.on('SIGUSR1', () => {})")]);
     const cli = start(makeFolder(), process.execPath, [shortDeadlines, commandLine, 'attach', String(program.child.pid)]);
     expect(await cli.ended).toMatchObject({ code: 125, stderr: expect.stringContaining('it handles SIGUSR1 itself') });
   });
 
-  it('closes an inspector that opens on an address which the program has chosen at run time @variant', async () => {
+  it('closes an inspector that opens on an address which the program has chosen at run time', async () => {
     const program = await startProgram([preload("import { open, close } from 'node:inspector'; open(0, '127.0.0.2'); close()")]);
     await expectRefusal(program, 'expected 127.0.0.1, and was closed again');
     expect(await ask(program)).toContain('inspector false');

@@ -62,7 +62,7 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
   it.each([
     ['/fail', 'error'],
     ['/slow', 'slow request'],
-  ])('takes a closer look by itself after %s @variant', async (route, reason) => {
+  ])('takes a closer look by itself after %s', async (route, reason) => {
     const lines = linesOf(await serve(path, (get) => get(route), { lookNs: neverNs }));
     expect(spansOf(lines, 'look')[0]?.name).toBe(reason);
   });
@@ -79,7 +79,7 @@ setTimeout(() => {
 }, 20);
 `;
 
-it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version @variant', async ({ path }) => {
+it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version', async ({ path }) => {
   const file = join(makeFolder(), 'stacks.cjs');
   writeFileSync(file, stacksAfterStall);
   const { stdout, trace } = await record(['--level', 'watch', file], { node: path, thresholds: { ...realThresholds, lookNs: neverNs } });

@@ -51,7 +51,7 @@ describe('a program under register', () => {
     expect(await request(server, '/')).toMatchObject({ status: 200 });
   });
 
-  it('reports a request that is older than the ring with its whole duration, and no wait of top-level code @variant', async () => {
+  it('reports a request that is older than the ring with its whole duration, and no wait of top-level code', async () => {
     const cwd = makeFolder(files);
     const server = startRegistered(cwd, '--keep 1s');
     void request(server, '/hang');
@@ -66,7 +66,7 @@ describe('a program under register', () => {
   });
 
   it.each([...onlyThorough('full'), 'watch'])(
-    'saves a trace with the line of a request that an idle server never answers, at level %s @variant',
+    'saves a trace with the line of a request that an idle server never answers, at level %s',
     async (level) => {
       const cwd = makeFolder(files);
       const server = startRegistered(cwd, `--level ${level} --keep 9s --save-on slow-request=2s`);
@@ -80,7 +80,7 @@ describe('a program under register', () => {
   );
 
   it.each(['full', ...onlyThorough('watch')])(
-    'reports only requests without a response, and no line of another one, at level %s @variant',
+    'reports only requests without a response, and no line of another one, at level %s',
     async (level) => {
       const cwd = makeFolder({});
       const server = startRegistered(cwd, `--level ${level}`, ['--expose-gc', join(programs, 'levels/openRequests.mjs')]);
@@ -141,7 +141,7 @@ describe('a program under register', () => {
   });
 
   it.runIf(process.platform !== 'win32')(
-    'caches the code of register, the tracer and the transformer, reuses it, and leaves nothing behind if it succeeds @variant',
+    'caches the code of register, the tracer and the transformer, reuses it, and leaves nothing behind if it succeeds',
     async () => {
       const cwd = makeFolder(files);
       const cache = join(cwd, 'trace-concurrency');
@@ -172,7 +172,7 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
     return { cwd, server: startRegistered(cwd, options, ['server.cjs', 'daemon']) };
   }
 
-  it('continues in new files, saves traces that only root can read, and leaves no folder @variant', async () => {
+  it('continues in new files, saves traces that only root can read, and leaves no folder', async () => {
     const { cwd, server } = startAsRoot('--keep 2s --save-on error,signal');
     await request(server, '/');
     const ring = join(cwd, '.trace-concurrency', traces(cwd)[0]);
@@ -206,7 +206,7 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
   it.each([
     ['700', /^trace-concurrency: After process\.setuid, .* can't enter .*chmod o\+x.*\n$/],
     ['775', /^trace-concurrency: After process\.setuid, .* other users can write .*chmod go-w.*\n$/],
-  ])('keeps its folder and says why, if the folder of traces has mode %s @variant %#', async (mode, line) => {
+  ])('keeps its folder and says why, if the folder of traces has mode %s', async (mode, line) => {
     const { cwd, server } = startAsRoot('', (folder) => {
       mkdirSync(folder);
       chmodSync(folder, mode);
@@ -219,7 +219,7 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
 });
 
 describe('a program under "run --save-on"', () => {
-  it('saves one trace for repeated triggers, one for "save PID", and the whole ring at its end @variant', async () => {
+  it('saves one trace for repeated triggers, one for "save PID", and the whole ring at its end', async () => {
     const cwd = makeFolder(files);
     const launcher = startCli(cwd, 'run', '--save-on', 'slow-request=250ms,exit', '--out', '.trace-concurrency/last.ctrace', 'server.cjs');
     await request(launcher, '/slow');

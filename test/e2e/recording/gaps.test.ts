@@ -11,7 +11,7 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
   it.each([
     ['evaluated code', ['--permission', '-e', 'console.log(process.permission.has("fs.read"))']],
     ['a file without write access', ['--permission', '--allow-fs-read=*', 'hardened/permission.mjs']],
-  ])('with --permission, %s runs and the trace is empty @variant %#', async (_what, programArguments) => {
+  ])('with --permission, %s runs and the trace is empty', async (_what, programArguments) => {
     const pair = await runBoth(path, programArguments);
     expectUnchanged(pair);
     expect(loadTrace(pair.traced.trace).trace.threads).toHaveLength(0);
@@ -37,10 +37,10 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     expect(lines.find(({ type }) => type === 'trace')?.gaps).toEqual([expect.stringContaining('while code coverage is collected')]);
   });
 
-  it('coverage through the inspector has the same ranges, after require @variant', async () =>
+  it('coverage through the inspector has the same ranges, after require', async () =>
     expectUnchanged(await runBoth(path, ['--no-warnings', 'gaps/inspectorCoverage.cjs', 'require'])));
 
-  it('the trace reports that nodeOptions in a configuration file had no effect @variant', async () => {
+  it('the trace reports that nodeOptions in a configuration file had no effect', async () => {
     // Node.js ignores the file if the variable is set.
     vi.stubEnv('NODE_OPTIONS', undefined);
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -52,7 +52,7 @@ describe.each(nodes)('partly traced programs under Node $version', ({ path }) =>
     ]);
   });
 
-  it('after process.execve, the trace has both programs and reports that the end of the first one is missing @variant', async () => {
+  it('after process.execve, the trace has both programs and reports that the end of the first one is missing', async () => {
     // Mapped recording would not lose any records.
     const pair = await runBoth(path, ['--no-warnings', 'gaps/execve.mjs'], ['--write-mode', 'buffered']);
     expectUnchanged(pair);

@@ -14,7 +14,7 @@ import { commandLine, exportLinesOf } from '../support/runs.ts';
 
 describe.each(nodes)('limits under Node $version', ({ path }) => {
   it.each<readonly [string, number]>([...onlyThorough(['--limit=1MB', 0]), ['--rate=20k', 15]])(
-    'with %s, the trace reports its gaps and matches the remaining messages correctly @variant',
+    'with %s, the trace reports its gaps and matches the remaining messages correctly',
     (option, slowRounds) => expectGaps(option, slowRounds, byEffort(300, 1600), path),
   );
 });

@@ -25,7 +25,7 @@ function readRest(tail: SegmentTail) {
   return frames;
 }
 
-describe.each(['mapped', 'buffered'])('a segment that is %s @variant %#', (mode) => {
+describe.each(['mapped', 'buffered'])('a segment that is %s', (mode) => {
   it('is read live without a lost, repeated or broken record', async () => {
     const folder = makeFolder();
     onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -85,7 +85,7 @@ describe('a program in a recorded terminal', () => {
     ['the traces folder cannot be created', () => writeFileSync(recording.traces, '')],
     ['it is outside the workspace', () => enable({ root: root.slice(0, -1) })],
     ['32 runs are not packed', () => Array.from({ length: 32 }, (_, run) => writeFileSync(join(recording.inbox, `${run}.json`), ''))],
-  ])('runs untraced if %s @variant %#', async (_, change) => {
+  ])('runs untraced if %s', async (_, change) => {
     change();
     expect(await node('hello.cjs').ended).toEqual(untraced);
   });

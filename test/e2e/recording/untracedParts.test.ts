@@ -18,7 +18,7 @@ it('a child that is killed while Node.js starts is no gap, and neither is the pr
   expect([extentOf(trace), trace.header.gaps]).toEqual(['checked', []]);
 });
 
-it('a Web Worker is listed as missing @variant', async () => {
+it('a Web Worker is listed as missing', async () => {
   const trace = await traceOf("new Worker('data:text/javascript,close()');", '--experimental-web-worker', 'app.cjs');
   expect([extentOf(trace), trace.header.gaps]).toEqual(['incomplete', [expect.stringContaining('A Web Worker was not traced')]]);
 });
@@ -26,7 +26,7 @@ it('a Web Worker is listed as missing @variant', async () => {
 it.each([
   [['--allow-inspector'], 1, []],
   [[], 0, [expect.stringContaining('To trace them, add --allow-inspector')]],
-])('under --permission-audit with %j, %d files are traced @variant', async (options, count, gaps) => {
+])('under --permission-audit with %j, %d files are traced', async (options, count, gaps) => {
   const trace = await traceOf("require('node:fs').writeFileSync('note', '');", '--permission-audit', ...options, 'app.cjs');
   expect([observationsOf(trace, 'fileOpened').length, trace.header.gaps]).toEqual([count, gaps]);
 });

@@ -65,7 +65,7 @@ async function recordWaits(node: string, mode: string, level: string): Promise<r
   return exportLines((await record(['--level', level, '--write-mode', mode, waitsFile], { node })).trace);
 }
 
-it('a thread under load omits short calls, says so, and records each long wait of the full level @variant', async () => {
+it('a thread under load omits short calls, says so, and records each long wait of the full level', async () => {
   const full = await fullLines(process.execPath, 'mapped');
   const traced = await record([...watch, join(programs, 'levels/loaded.mjs')], { node: process.execPath });
   const { trace } = loadTrace(traced.trace);
@@ -80,7 +80,7 @@ it('a thread under load omits short calls, says so, and records each long wait o
   expect(longWaits(lines)).toEqual(longWaits(full));
 });
 
-it('records the line that fills a stream within one turn, after many harmless writes @variant', async () => {
+it('records the line that fills a stream within one turn, after many harmless writes', async () => {
   const file = join(makeFolder(), 'fills.cjs');
   writeFileSync(
     file,
@@ -93,7 +93,7 @@ setTimeout(() => { for (let count = 0; count < 200_000; count++) stuck.write(cou
   expect(findOverfills(trace).map(({ source }) => trace.sources.line[source])).toEqual([4]);
 });
 
-it('records a long call that follows a stall in the same turn @variant', async () => {
+it('records a long call that follows a stall in the same turn', async () => {
   const file = join(makeFolder(), 'afterStall.cjs');
   const spin = 'for (const start = Date.now(); Date.now() - start < 80; );';
   writeFileSync(file, ['first', 'second', 'third'].map((name) => `setImmediate(async function ${name}() { ${spin} });`).join('\n'));
@@ -102,7 +102,7 @@ it('records a long call that follows a stall in the same turn @variant', async (
 });
 
 it.each(['mapped', 'buffered'] as const)(
-  'the time in which a call computes after many others is not part of its wait, in %s mode @variant %#',
+  'the time in which a call computes after many others is not part of its wait, in %s mode',
   async (writeMode) => {
     const file = join(makeFolder(), 'computes.mjs');
     writeFileSync(
@@ -146,7 +146,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(Array.from({ length: waits.count }, (_, wait) => sources.line[waits.source[wait]])).toContain(2);
   });
 
-  it('has the busy time of a last callback without async functions @variant', async () => {
+  it('has the busy time of a last callback without async functions', async () => {
     const file = join(makeFolder(), 'spins.cjs');
     const spin = 'for (const start = Date.now(); Date.now() - start < 150; );';
     writeFileSync(file, `setTimeout(() => {\n  ${spin}\n  performance.mark('working');\n  ${spin}\n}, 50);`);
@@ -180,7 +180,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  it('counts all requests, and records those that do not end although they came when the budget was used up @variant', async () => {
+  it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
     const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
     expect([countRequests(trace), countActivities(trace, 'request', ['unfinished'])]).toEqual(['3,000 requests', 16]);
   });
@@ -195,7 +195,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(lines.filter((line) => line.mark === 'signal')).toMatchObject([{ name: 'SIGUSR2' }]);
   });
 
-  it.each(endings)('a program that ends with %s behaves the same when traced @variant %#', async (_how, source) => {
+  it.each(endings)('a program that ends with %s behaves the same when traced', async (_how, source) => {
     const folder = makeFolder();
     writeFileSync(join(folder, 'program.mts'), source);
     const untraced = await run(path, ['program.mts'], { cwd: folder });

@@ -28,14 +28,14 @@ beforeAll(async () => {
 });
 afterAll(() => reader.close());
 
-it('every reader finishes random and damaged traces, with a result or a clear error @variant', async () => {
+it('every reader finishes random and damaged traces, with a result or a clear error', async () => {
   for (const seed of seeds) {
     const problems = await reader.read(fuzzedTrace(seed, [recorded], 20_000));
     expect(problems, `seed ${seed}`).toEqual([]);
   }
 });
 
-it('every reader finishes a trace with kinds that only a newer release knows @variant', async () => {
+it('every reader finishes a trace with kinds that only a newer release knows', async () => {
   const unknown = thread({}, [['mark', 1, 200, 'a'], ['span', 1, 99, 1, 1, 'a'], ['endpoint', 99, 'a'], ['write', 1, 1, 0, 5], end]);
   expect(await reader.read(traceBytes([unknown]))).toEqual([]);
 });

@@ -22,7 +22,7 @@ it('the replay of a thread ends at a call that no stack has room for', () => {
   expect(header.gaps.join()).toContain('expected at most 65535 nested calls');
 });
 
-it('the replay of a run ends after more pauses than a debugger can cause @variant', () => {
+it('the replay of a run ends after more pauses than a debugger can cause', () => {
   const { threads, manifest } = readRun(
     traceBytes(
       [1, 2].map((pid) =>
@@ -36,7 +36,7 @@ it('the replay of a run ends after more pauses than a debugger can cause @varian
   expect(replay(manifest, threads).header.gaps.join()).toContain('expected at most 100000 pauses');
 });
 
-it('activities share a lane when a trace has too many names @variant', () => {
+it('activities share a lane when a trace has too many names', () => {
   const activities = times(51_000, (id) => [['activityStart', 1, id, codeOf(spanKinds, 'request'), `${id}`]]);
   const { threads, manifest } = readRun(traceBytes([thread({}, activities)]));
   const { lanes, spans } = replay(manifest, threads);

@@ -26,7 +26,7 @@ async function runInWorld(files, ...args) {
 
 describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () => {
   it.each([[['explore']], [['run', '--instances', 'auto']], [['explore', '--all']], [['explore', '--faults=all', '--instances=auto']]])(
-    '%j sends nothing to another host, even if the program ignores the error @variant %#',
+    '%j sends nothing to another host, even if the program ignores the error',
     async (args) => {
       const result = await runInWorld({ 'app.js': `${pay}.catch(() => {});` }, ...args, 'app.js');
       expect(result).toEqual({ status: 2, stderr: expect.stringContaining('add --allow pay.test\n'), arrived: [] });
@@ -44,7 +44,7 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
   });
 
   it.each([[['node_modules/tool/cli.js']], [['--faults=pause', '--start=node node_modules/tool/cli.js']]])(
-    'explore %j blocks the connection of a tool, and goes on unasked @variant %#',
+    'explore %j blocks the connection of a tool, and goes on unasked',
     async (options) => {
       const tool = `${pay}.catch(() => {}).then(() => require(process.cwd() + '/app.js'));`;
       const files = {
@@ -83,7 +83,7 @@ describe.skipIf(process.platform === 'win32')('a program other than Node.js', ()
   it.skipIf(process.platform !== 'linux').each([
     ['y\r', 0, 'ran\nran\n'],
     ['\r', 2, ''],
-  ])('is asked for in a terminal, where %j gives the exit code %d @variant %#', async (answer, code, logged) => {
+  ])('is asked for in a terminal, where %j gives the exit code %d', async (answer, code, logged) => {
     const { cwd, log } = createProject();
     const terminal = spawn('script', ['-qec', `"${node}" "${commandLine}" explore --runs=2 --jobs=1 app.js`, '/dev/null'], { cwd });
     onTestFinished(() => void terminal.kill('SIGKILL'));
@@ -98,7 +98,7 @@ describe.skipIf(process.platform === 'win32')('a program other than Node.js', ()
   });
 });
 
-it.skipIf(process.platform !== 'linux')('an addon that can open sockets is not loaded without consent @variant', async () => {
+it.skipIf(process.platform !== 'linux')('an addon that can open sockets is not loaded without consent', async () => {
   const cwd = writeFiles(makeFolder(), {
     'app.js': "try { process.dlopen({ exports: {} }, require('node:path').resolve('node_modules/queue/addon.node')); } catch {}",
     'node_modules/queue/package.json': '{}',

@@ -126,7 +126,7 @@ it('under "explore", the path of the project leads to its copy, from a variable 
   expect([code, contentOf(cwd).log]).toEqual([0, 'precious']);
 });
 
-it.each([[[]], [['--faults', 'delay']]])('SIGKILL of explore %j leaves no process and no copy @variant %#', async (args) => {
+it.each([[[]], [['--faults', 'delay']]])('SIGKILL of explore %j leaves no process and no copy', async (args) => {
   const block = "fs.writeFileSync('data/ready', ''); cp.spawnSync('sleep', ['100']);";
   const { volume, options, expectNothingLeft } = makeWorld((args.length === 0 ? daemon : '') + block);
   const explore = spawn(node, [commandLine, 'explore', ...args, 'app.cjs'], { ...options, stdio: 'ignore' });

@@ -56,7 +56,7 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
     expect(stderr).toContain('add --allow node:ffi');
   });
 
-  it('waits in real time if node:ffi is allowed, because C reads the real clock @variant', () => {
+  it('waits in real time if node:ffi is allowed, because C reads the real clock', () => {
     const source = `${callsC} const start = libc.time(0n); setTimeout(() => process.exit(libc.time(0n) > start ? 0 : 1), 2000);`;
     expect(explore(source, ['--runs=1', '--allow=node:ffi'])).toMatchObject({
       status: 0,
@@ -64,12 +64,12 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
     });
   });
 
-  it('does not claim all orders for a program that imports an unknown module @variant', () => {
+  it('does not claim all orders for a program that imports an unknown module', () => {
     const { stdout } = explore("import 'node:trace_events';", ['--all', '--allow=node:trace_events']);
     expect(stdout).toMatch(/^Not all orders were tried.*can’t observe: node:trace_events/s);
   });
 
-  it('asks before it starts a Web Worker @variant', () => {
+  it('asks before it starts a Web Worker', () => {
     const { status, stderr } = explore("new Worker('data:text/javascript,close()');", ['--runs=2'], () => ['--experimental-web-worker']);
     expect([status, stderr]).toEqual([2, expect.stringContaining('add --allow Worker')]);
   });
@@ -79,12 +79,12 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
     expect([status, stderr]).toEqual([2, expect.stringContaining(`add --allow ${real}/data`)]);
   });
 
-  it('names the files that mkstemp leaves behind @variant', () => {
+  it('names the files that mkstemp leaves behind', () => {
     const { stdout, real } = explore("(await import('node:fs')).mkstempSync(process.env.REAL + '/part');", ['--runs=2']);
     expect(stdout).toContain(`real and shared by all runs: ${real}/partXXXXXX`);
   });
 
-  it('accepts connections on a BoundSocket @variant', () => {
+  it('accepts connections on a BoundSocket', () => {
     const source = `import { BoundSocket, connect, createServer } from 'node:net';
       import { text } from 'node:stream/consumers';
       const server = createServer((socket) => socket.end('pong')).listen(new BoundSocket({ host: '127.0.0.1' }));

@@ -48,7 +48,7 @@ it.each([
   ['y\n', 0, 2],
   ['\n', 2, 1],
   ['', 2, 1],
-])('with --ask and the input %j, a search exits with %d after %d runs @variant %#', async (input, code, runs) => {
+])('with --ask and the input %j, a search exits with %d after %d runs', async (input, code, runs) => {
   const { address, statuses, explore, reset } = await createProject();
   const result = await explore(['--ask', '--json', '--runs=2', '--reset', reset], input);
   const server = { address, protocol: 'HTTP', effect: 'write', commands: ['POST'] };

@@ -98,7 +98,7 @@ it('names the turns of fake timers after the test runner', async () => {
   expect(texts).toContainEqual(expect.stringContaining('setImmediate of the test runner (app.cjs:3)'));
 });
 
-it.each([[undefined], ['an earlier schedule']])('a refuted failure leaves the file of --out as it was: %s @variant %#', async (before) => {
+it.each([[undefined], ['an earlier schedule']])('a refuted failure leaves the file of --out as it was: %s', async (before) => {
   // Only the second and the third run fail.
   const counter = JSON.stringify(join(makeFolder({ count: '' }), 'count'));
   const source = `fs.appendFileSync(${counter}, '.'); const { size } = fs.statSync(${counter});

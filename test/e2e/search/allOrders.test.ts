@@ -119,12 +119,12 @@ it.each([
     ['late: passed', ': passed'],
   ],
   [
-    'tries the other callbacks before an exit @variant',
+    'tries the other callbacks before an exit',
     "setTimeout(() => process.exit(), 1); setTimeout(console.log, 2, 'a');",
     ['a: passed', ': passed'],
   ],
   [
-    'reads a file before and after a write @variant',
+    'reads a file before and after a write',
     "const fs = require('fs'); fs.stat('a', (error) => console.log(Boolean(error))); fs.mkdir('a', () => {});",
     ['false: passed', 'true: passed'],
   ],
@@ -133,7 +133,7 @@ it.each([
     "const fs = require('fs'); fs.writeFileSync('a', '1'); fs.stat('a', () => {}); console.log(fs.existsSync('a'));",
     ['true: passed'],
   ],
-  ['shows what a program says before it exits @variant', "console.error('no'); process.exitCode = 1;", ['no: failed']],
+  ['shows what a program says before it exits', "console.error('no'); process.exitCode = 1;", ['no: failed']],
 ])('%s', async (_, source, expected) => {
   const { outcomes, report } = await exploreAll(source);
   expect({ outcomes, isComplete: report.isComplete }).toEqual({ outcomes: expected, isComplete: true });
@@ -146,36 +146,28 @@ it.each([
     'uses random numbers for more than the length of a sleep',
   ],
   [
-    'the length of a sleep is printed @variant',
+    'the length of a sleep is printed',
     `${sleep}(async () => { const ms = Math.random(); await sleep(ms); console.log(ms); })();`,
     'uses random numbers',
   ],
   ['a default is random and printed', 'const show = (n = Math.random()) => console.log(n); setTimeout(() => show());', 'uses random'],
-  ['a default uses a random argument @variant', 'const f = (n, isLow = n < 1) => isLow; f(Math.random());', 'uses random'],
-  ['a random argument comes with a default @variant', 'const f = (n, m = Math.PI) => n < m; f(Math.random());', 'uses random'],
-  [
-    'a class with fields gets a random number @variant',
-    'class A { a = 1; constructor(n) { n < 1; } } new A(Math.random());',
-    'uses random',
-  ],
-  ['`arguments` has a random number @variant', 'function f() { return arguments[0] < 1; } f(Math.random());', 'uses random'],
-  ['`eval` reads a random number @variant', "function f(n) { return eval('n < 1'); } f(Math.random());", 'uses random'],
-  ['a generator gets a random number @variant', 'function* f(n) { n < 1; } const g = f(Math.random()); g.next();', 'uses random'],
-  ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses random numbers'],
+  ['a default uses a random argument', 'const f = (n, isLow = n < 1) => isLow; f(Math.random());', 'uses random'],
+  ['a random argument comes with a default', 'const f = (n, m = Math.PI) => n < m; f(Math.random());', 'uses random'],
+  ['a class with fields gets a random number', 'class A { a = 1; constructor(n) { n < 1; } } new A(Math.random());', 'uses random'],
+  ['`arguments` has a random number', 'function f() { return arguments[0] < 1; } f(Math.random());', 'uses random'],
+  ['`eval` reads a random number', "function f(n) { return eval('n < 1'); } f(Math.random());", 'uses random'],
+  ['a generator gets a random number', 'function* f(n) { n < 1; } const g = f(Math.random()); g.next();', 'uses random'],
+  ['node:crypto draws', "require('crypto').randomUUID();", 'uses random numbers'],
   ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
   [
     'a write is not awaited',
     "const fs = require('fs'); fs.writeFile('a', '1', () => {});\nfs.existsSync('a');",
     'under way, which may take effect at any moment: app.cjs:2',
   ],
-  ['a read is not awaited @variant', "const fs = require('fs'); fs.stat('a', () => {}); fs.writeFileSync('a', '1');", 'under way'],
+  ['a read is not awaited', "const fs = require('fs'); fs.stat('a', () => {}); fs.writeFileSync('a', '1');", 'under way'],
+  ['it exits during a write', "const fs = require('fs'); fs.mkdir('a', () => {}); fs.existsSync('a'); process.exit();", 'under way'],
   [
-    'it exits during a write @variant',
-    "const fs = require('fs'); fs.mkdir('a', () => {}); fs.existsSync('a'); process.exit();",
-    'under way',
-  ],
-  [
-    'a module is loaded during a write @variant',
+    'a module is loaded during a write',
     "const fs = require('fs'); fs.writeFileSync('a.json', '1'); fs.unlink('a.json', () => {}); require('./a.json');",
     'under way',
   ],
@@ -184,11 +176,11 @@ it.each([
     "const fs = require('fs'); fs.read(fs.openSync(__filename), { buffer: Buffer.alloc(1) }, () => {});",
     'one of the program’s buffers',
   ],
-  ['the pool compresses a buffer @variant', "require('zlib').deflate(Buffer.alloc(1), () => {});", 'one of the program’s buffers'],
+  ['the pool compresses a buffer', "require('zlib').deflate(Buffer.alloc(1), () => {});", 'one of the program’s buffers'],
   ['a timer is unreferenced', 'setTimeout(() => {}, 1).unref();', 'unreferenced timer'],
   ['a server listens', "const server = require('net').createServer().listen(0, '127.0.0.1', () => server.close());", 'also uses: listen'],
-  ['a process is started @variant', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
-  ['a run never ends @variant', 'let n = 0; setInterval(() => n++, 1);', 'a run did not end'],
+  ['a process is started', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
+  ['a run never ends', 'let n = 0; setInterval(() => n++, 1);', 'a run did not end'],
   ['the last match is read', "/(a)/.test('a');\nsetTimeout(() => RegExp.$1);", 'which the search itself changes: app.cjs:2'],
   [
     'a loop polls and counts',
@@ -196,7 +188,7 @@ it.each([
     'at most 3 passes in a row while other callbacks waited: app.cjs:3',
   ],
   [
-    'a loop only seems to poll @variant',
+    'a loop only seems to poll',
     `${sleep}(async () => { for (const {} of [1, 1, 1, 1]) await sleep(1); })();`,
     'moved on by itself, so not all orders of its passes were tried: app.cjs:2',
   ],
@@ -251,7 +243,7 @@ it.each([
     '',
   ],
   [
-    'what follows clears a timer of an input @variant',
+    'what follows clears a timer of an input',
     'let timer;',
     'sleep(1), sleep(1).then(() => { timer = setTimeout(() => { n = 1; }); })',
     'clearTimeout(timer);',
@@ -288,7 +280,7 @@ it.each([
   ['an interval', 'const timer = setInterval(() => { if (isReady) { clearInterval(timer); console.log("a"); } }, 1);'],
   ['immediates', '(async () => { while (!isReady) await new Promise(setImmediate); console.log("a"); })();'],
   ['a file', '(async () => { while (await fs.promises.access("f").catch(() => true)) await sleep(1); console.log("a"); })();'],
-])('completes the search of a loop that polls with %s @variant', async (_, loop) => {
+])('completes the search of a loop that polls with %s', async (_, loop) => {
   const start = `${sleep}const fs = require('fs'); let isReady = false; fs.mkdir('f', () => { isReady = true; });`;
   const { outcomes, doubts } = await exploreAll(`${start}\n${loop}`);
   expect({ outcomes, doubts }).toEqual({ outcomes: ['a: passed'], doubts: [] });
@@ -358,7 +350,7 @@ it('explains a top-level await that never ends, and does not credit an order wit
   expect(stdout).toMatch(/^The program fails, and it has only one possible order\..*Exit code 13: a top-level await has never ended/s);
 });
 
-it('does not take the durations in the report of a test for outcomes @variant', async () => {
+it('does not take the durations in the report of a test for outcomes', async () => {
   const { report, outcomes } = await exploreAll(`${sleep}require('node:test')('a', () => Promise.all([sleep(1), sleep(2)]));`);
   expect([report.isOutputVarying, outcomes]).toEqual([true, [': passed']]);
 });
@@ -408,7 +400,7 @@ it('reports the columns of the source, and not those of the instrumented code', 
 });
 
 it.each(['using', 'await using'])(
-  'tries a disposal by %s that has no probes both before and after a use of its resource @variant %#',
+  'tries a disposal by %s that has no probes both before and after a use of its resource',
   async (keywords) => {
     const { outcomes, doubts } = await exploreAll(`${sleep}const door = { isClosed: false };
     door[Symbol.dispose] = Reflect.set.bind(null, door, 'isClosed', true);

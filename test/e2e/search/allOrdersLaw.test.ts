@@ -84,7 +84,7 @@ async function outputsOfAllOrders(choose, prefix: readonly string[] = []): Promi
 }
 
 it.each(Array.from({ length: byEffort(2, 60) }, (_, number) => number))(
-  'program %i has the same outcomes in both searches @variant %#',
+  'program %i has the same outcomes in both searches',
   async (number) => {
     const main = generate(number);
     const cwd = writeProject(main);

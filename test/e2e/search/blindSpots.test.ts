@@ -24,7 +24,7 @@ function projectWithChildren(code: string) {
   return { cwd, real: (...names: string[]) => names.map((name) => join(volume, name)) };
 }
 
-it('explore and replay name the writes of tools and of children with their own environment, and programs that are not seen @variant', async () => {
+it('explore and replay name the writes of tools and of children with their own environment, and programs that are not seen', async () => {
   const { cwd, real } = projectWithChildren(`fork('child.cjs', ['async'], { env: {} });
     execFileSync(process.execPath, ['child.cjs', 'sync'], { env: { NODE_OPTIONS: '--no-warnings' } });
     new (require('node:worker_threads').Worker)('./child.cjs', { argv: ['worker'], env: {}, execArgv: [] });
@@ -39,7 +39,7 @@ it('explore and replay name the writes of tools and of children with their own e
   );
 });
 
-it('a simulated run names them too @variant', async () => {
+it('a simulated run names them too', async () => {
   const { cwd, real } = projectWithChildren(`fork('child.cjs', ['async'], { env: {} });
     exec('rm -f missing; "' + process.execPath + '" node_modules/tool/index.js');`);
   await withSession(['app.cjs'], { cwd }, async (session) => {
@@ -74,7 +74,7 @@ it('shows the error of a tool that ends before it has loaded user code', async (
   expect((await launchHere(cwd, ['explore', 'node_modules/tool/index.js'])).stderr).toContain('TypeError: no window');
 });
 
-it('a pass names a server without the field, but neither a client nor a value that came late @variant', async () => {
+it('a pass names a server without the field, but neither a client nor a value that came late', async () => {
   const cwd = makeFolder({
     'node.cjs': `const node = {};
       const count = (n) => { node.role = n < 110 ? n : 'leader'; if (n < 110) setTimeout(count, 1, n + 1); };
@@ -86,7 +86,7 @@ it('a pass names a server without the field, but neither a client nor a value th
   expect(doubtsOf(checks, run).slice(1)).toMatchObject([{ values: ['role', run.nodes[1]!.name] }]);
 });
 
-it('names the programs of the command and of its scripts, and a child with the permission model @variant', async () => {
+it('names the programs of the command and of its scripts, and a child with the permission model', async () => {
   const { cwd } = projectWithChildren(`execFileSync(process.execPath, ['-p', '1'], { env: { NODE_OPTIONS: '--permission' } });`);
   writeFileSync(join(cwd, 'node_modules/tool/run.js'), "require('node:child_process').execSync('node app.cjs && rm -f missing');");
   const { stdout } = await launchHere(cwd, [

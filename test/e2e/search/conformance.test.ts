@@ -22,7 +22,7 @@ const names = [
 ];
 const cases = names.flatMap((name) => nodes.map(({ version, path }) => [name, version, path]));
 
-it.each(cases)('%s keeps its promises on Node %s while many steps are delayed @variant %#', async (name, _, path) => {
+it.each(cases)('%s keeps its promises on Node %s while many steps are delayed', async (name, _, path) => {
   const plan = { seed: 1, delays: {}, random: { share: 0.3, minMs: 0.1, maxMs: 100 } };
   const { ended, output, schedule } = await withConformanceProgram(name, path, (command) => command.run(plan, false));
   expect({ ended, output }).toEqual({ ended: 0, output: '' });
@@ -54,7 +54,7 @@ it('delivers the end of a stream once, but follows a schedule that has it twice'
   });
 });
 
-it('a replay repeats what a child process and a worker say, and when @variant', async () => {
+it('a replay repeats what a child process and a worker say, and when', async () => {
   await withConformanceProgram('parts/answers.mjs', process.execPath, async (command) => {
     const recorded = await command.run({ seed: 1, delays: {}, random: { share: 0.5, minMs: 0.1, maxMs: 10 } }, false);
     expect([recorded.schedule.threads.length, recorded.output.trim().split('\n').length]).toEqual([3, 15]);

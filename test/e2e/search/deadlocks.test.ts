@@ -66,25 +66,25 @@ it('names the deadlock behind an assertion at the exit', async () => {
   expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('The same failure, in the same order: Deadlock');
 });
 
-it('finds a deadlock that a timer ends with process.exit(0) @variant', async () => {
+it('finds a deadlock that a timer ends with process.exit(0)', async () => {
   const { report } = await explore('cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 2500);', '--runs=1');
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
 });
 
-it('finds such a deadlock if the start of the program takes longer than its timer @variant', async () => {
+it('finds such a deadlock if the start of the program takes longer than its timer', async () => {
   const slowStart = "require('node:crypto').pbkdf2Sync('', '', 4e6, 32, 'sha256');";
   const { report } = await explore(`${slowStart} cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 700);`, '--runs=1');
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
 });
 
-it('finds a deadlock that the next callback ends with process.exit(0) @variant', async () => {
+it('finds a deadlock that the next callback ends with process.exit(0)', async () => {
   const code = `async function swap(at) { await gates[at].acquire(); await gates[1 - at].acquire(); gates[1 - at].release(); gates[at].release(); }
     swap(0); swap(1); setImmediate(() => process.exit(0));`;
   const { report } = await explore(code, '--runs=1');
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(/^Deadlock: 2 calls of swap/) });
 });
 
-it('finds a deadlock of locks that functions have chosen @variant', async () => {
+it('finds a deadlock of locks that functions have chosen', async () => {
   const code = `const other = (at) => 1 - at;
     async function swap(at) { await gates[at].acquire(); await gates[other(at)].acquire(); gates[other(at)].release(); gates[at].release(); }
     swap(0); swap(1);`;
@@ -138,7 +138,7 @@ it.each([
     crawl(0);`,
   ],
   [
-    'locks that using releases @variant',
+    'locks that using releases',
     `const guardOf = (gate) => ({ async lock() { await gate.acquire(); return { [Symbol.dispose]: gate.release.bind(gate) }; } });
     async function swap(a, b) { using first = await a.lock(); using second = await b.lock(); }
     const [left, right] = gates.map(guardOf);
@@ -154,13 +154,10 @@ it.each([
     'async function take() { await gates[0].acquire(); } const give = () => gates[0].release(); take(); take();',
   ],
   [
-    'a callback releases @variant',
+    'a callback releases',
     'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);',
   ],
-  [
-    'runs an unknown job @variant',
-    'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();',
-  ],
+  ['runs an unknown job', 'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();'],
 ])('says first that it has not checked a wait for a lock that %s', async (_, code) => {
   const { stdout, code: exitCode } = await searchAll(code, '--fail-on=doubt');
   expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:19\./);

@@ -88,7 +88,7 @@ if (isThorough)
     ]);
   });
 
-it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached @variant', async () => {
+it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached', async () => {
   const pids = join(makeFolder({ pids: '' }), 'pids');
   const folder = makeFolder({
     'app.cjs': `if (require('node:fs').statSync('${pids}').size === 0) {
@@ -149,7 +149,7 @@ setTimeout(() => fs.promises.stat('data'), 900);`,
 it.each([
   ['failing', 'true', ['a.schedule.json']],
   ['passing', "fs.existsSync(out + '/a-failing.ctrace')", ['a-failing.ctrace', 'a-failing.html', 'a.schedule.json']],
-])('keeps only the files that it names if it is canceled while it records the %s run @variant', async (_, condition, kept) => {
+])('keeps only the files that it names if it is canceled while it records the %s run', async (_, condition, kept) => {
   const [out, ready] = [makeFolder(), join(makeFolder(), 'ready')];
   const folder = makeFolder({
     'app.cjs': `const [fs, out] = [require('node:fs'), ${JSON.stringify(out)}];

@@ -145,11 +145,11 @@ it('tells the callbacks whose order can matter from those that are independent',
 
 it.each<[string, Pair]>([
   ['a default that keeps a parameter', ['const get = (n, read = () => n) => read();', 'get();', '']],
-  ['an operand that may be skipped @variant', ['const a = []; const b = [];', '(a || b).push(1);', '']],
-  ['a proxy @variant', ['const a = new (Reflect.get(globalThis, "Proxy"))({}, {});', 'a.x;', '']],
-  ['a weak map @variant', ['const a = new WeakMap();', 'a.get(a);', '']],
-  ['eval @variant', ['let n = 0;', "eval('n++');", '']],
-  ['a class of Node.js @variant', ['', 'new AbortController().abort();', '']],
+  ['an operand that may be skipped', ['const a = []; const b = [];', '(a || b).push(1);', '']],
+  ['a proxy', ['const a = new (Reflect.get(globalThis, "Proxy"))({}, {});', 'a.x;', '']],
+  ['a weak map', ['const a = new WeakMap();', 'a.get(a);', '']],
+  ['eval', ['let n = 0;', "eval('n++');", '']],
+  ['a class of Node.js', ['', 'new AbortController().abort();', '']],
 ])('lets everything conflict after %s', async (_, pair) => {
   const { choices, notUnderstoodAt } = await runPairs([pair, ['', '', '']]);
   expect(notUnderstoodAt).toBe('main.mjs:7');

@@ -70,7 +70,7 @@ describe.skipIf(process.platform === 'win32')('a search that keeps its runner', 
   });
 });
 
-itWithGroups('notices that a package of the configuration has set its variable only in the first run @variant', async () => {
+itWithGroups('notices that a package of the configuration has set its variable only in the first run', async () => {
   const files = {
     'node_modules/settings/package.json': '{}',
     'node_modules/settings/index.js': "process.env.DATABASE = 'shop';",
@@ -84,7 +84,7 @@ itWithGroups('notices that a package of the configuration has set its variable o
   ]);
 });
 
-itWithGroups('outlives the timer with which Vitest ends a process that hangs after its run @variant', async () => {
+itWithGroups('outlives the timer with which Vitest ends a process that hangs after its run', async () => {
   const options = { command: [...vitest, '--teardownTimeout=1500'] };
   const files = { 'a.test.js': "it('takes longer', () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1600));" };
   const [, kept] = await inProject(files, async (command) => [await runKept(command), await runKept(command)], options);
@@ -106,7 +106,7 @@ itWithGroups.each([
   ],
   ['a command to reset the data', {}, { reset: 'true' }],
   ['a script around Vitest', {}, { command: ['sh', '-c', '"$@" && true', 'sh', ...vitest] }],
-])('starts the runner anew after %s @variant', async (_, files, options) => {
+])('starts the runner anew after %s', async (_, files, options) => {
   const runs = await inProject(
     { 'a.test.js': passes, ...files },
     async (command) => [await runKept(command), await runKept(command)],
@@ -118,7 +118,7 @@ itWithGroups.each([
   ]);
 });
 
-itWithGroups('ends a kept runner at the time limit @variant', async () => {
+itWithGroups('ends a kept runner at the time limit', async () => {
   const files = {
     'a.test.js': `const fs = require('node:fs');
       it('hangs the second time', () => { console.log('pids', process.ppid, 0); if (fs.existsSync('ran')) for (;;); fs.writeFileSync('ran', ''); });`,
@@ -130,7 +130,7 @@ itWithGroups('ends a kept runner at the time limit @variant', async () => {
   });
 });
 
-itWithGroups('leaves no runner behind if the search is killed @variant', async () => {
+itWithGroups('leaves no runner behind if the search is killed', async () => {
   const log = join(makeFolder({ pids: '' }), 'pids');
   const cwd = makeProject({
     'a.test.js': `it('logs', () => require('node:fs').appendFileSync(${JSON.stringify(log)}, process.ppid + ' '));`,

@@ -44,7 +44,7 @@ it('a schedule moves the clock between two readings, replays that, and names bot
 it.each([
   ['in one callback', '(check) => check()'],
   ['around a sleep', '(check) => setTimeout(check, 3)'],
-])('an aimed tick starts a new second between two readings %s @variant %#', (_, later) => {
+])('an aimed tick starts a new second between two readings %s', (_, later) => {
   // Without the tick, a second starts there in a few of 1,000 runs. The condition on the duration leaves those out.
   const source = `const now = () => Date.now();
     const from = now();

@@ -20,7 +20,7 @@ const publish = "require('node:diagnostics_channel').channel('trace-concurrency'
 it.each([
   ['their file', ''],
   ['an annotation', "node: 'peer',"],
-])('two leaders that have one name from %s violate "at most one" @variant %#', async (_, name) => {
+])('two leaders that have one name from %s violate "at most one"', async (_, name) => {
   const cwd = makeFolder({
     'peer.cjs': `${publish}({ ${name} state: { role: 'leader' } }); require('node:net').createServer().listen(0);`,
   });
@@ -56,7 +56,7 @@ it('an invariant that reads an unknown value is not checked, and no failure', as
 it.each([
   [['app.cjs'], 'None of the delays changed the order'],
   [['--faults=pause', '--start', 'node app.cjs'], 'The nodes sent no message'],
-])('explore %j fails on its doubt, and saves a passing run that replays @variant %#', async (args, doubt) => {
+])('explore %j fails on its doubt, and saves a passing run that replays', async (args, doubt) => {
   const cwd = makeFolder({ 'app.cjs': 'setTimeout(() => setTimeout(() => {}, 500), 500); setTimeout(() => {}, 2000);' });
   expect(await explore(cwd, '--runs=2', '--fail-on=error,doubt', ...args)).toMatchObject({
     code: 1,
@@ -73,7 +73,7 @@ it.each([
   ['a test', [], 'throw new Error("wrong password swordfish");', 'it is unknown whether the order is the reason'],
   ['a cluster', ['--faults=all'], 'throw new Error("wrong password swordfish");', 'uncaught error'],
   ['a node that exits', ['--faults=all'], 'console.log("wrong password swordfish"); process.exitCode = 1;', 'exit code 1'],
-])('the schedule of %s that always fails replays, and lacks the secret in its error @variant %#', async (_, args, source, said) => {
+])('the schedule of %s that always fails replays, and lacks the secret in its error', async (_, args, source, said) => {
   const cwd = makeFolder({ 'app.cjs': source });
   expect(inOneLine((await explore(cwd, '--runs=1', ...args, 'app.cjs')).stdout)).toContain(said);
   expect(savedIn(cwd)).not.toContain('swordfish');
@@ -83,7 +83,7 @@ it.each([
   });
 });
 
-it('a passing run is saved without the errors that it prints, and does not replace a failure @variant', async () => {
+it('a passing run is saved without the errors that it prints, and does not replace a failure', async () => {
   const cwd = makeFolder({ 'app.cjs': 'console.log("Error: retrying with swordfish"); process.exitCode = Number(process.argv[2]);' });
   expect([(await explore(cwd, '--runs=1', 'app.cjs', '0')).code, savedIn(cwd, passing)]).toEqual([
     0,
@@ -98,28 +98,25 @@ it('a passing run is saved without the errors that it prints, and does not repla
 it.each([
   ['vote#1', /has received vote.* and counter pauses/],
   ['vote#2', /ms, counter pauses/],
-])(
-  'without %s, the pause after the second vote is kept, and the delay of the second answer is said to be missing @variant %#',
-  async (lost, pause) => {
-    const socket = "const socket = require('node:dgram').createSocket('udp4');";
-    const cwd = makeFolder({
-      'counter.cjs': `${socket} socket.bind(7001, '127.0.0.1').on('message', (_, { port }) => socket.send(JSON.stringify({ type: 'thanks' }), port, '127.0.0.1'));`,
-      'voter.cjs': `${socket} for (const ms of [100, 200]) setTimeout(() => socket.send(JSON.stringify({ type: 'vote' }), 7001, '127.0.0.1'), ms);`,
-    });
-    const starts = ['--start', 'node counter.cjs', '--start', 'node voter.cjs'];
-    const faults: readonly Fault[] = [
-      { kind: 'delay', when: { event: 'send thanks', nth: 2 }, ms: 5 },
-      { kind: 'pause', when: { event: 'receive vote', nth: 2 }, ms: 50, who: ['start0'] },
-    ];
-    await withSession(starts, { cwd }, async (session) =>
-      session.save(join(cwd, schedule), await session.run({ seed: 0, faults }, usualRules), usualRules, []),
-    );
-    const varied = await launchHere(cwd, ['replay', schedule, '--without', lost, '--json', '--out', schedule, ...starts]);
-    const { sentences, missedFaults } = JSON.parse(varied.stdout) as ReplayReport;
-    expect(sentences.map(({ text }) => translateText(text))).toEqual([expect.stringContaining('it is lost'), expect.stringMatching(pause)]);
-    expect(missedFaults).toEqual([faults[0]]);
-    expect(inOneLine((await launchHere(cwd, ['replay', schedule])).stderr)).toMatch(
-      /The same run.*counter pauses.*The fault "delay" did not happen/,
-    );
-  },
-);
+])('without %s, the pause after the second vote is kept, and the delay of the second answer is said to be missing', async (lost, pause) => {
+  const socket = "const socket = require('node:dgram').createSocket('udp4');";
+  const cwd = makeFolder({
+    'counter.cjs': `${socket} socket.bind(7001, '127.0.0.1').on('message', (_, { port }) => socket.send(JSON.stringify({ type: 'thanks' }), port, '127.0.0.1'));`,
+    'voter.cjs': `${socket} for (const ms of [100, 200]) setTimeout(() => socket.send(JSON.stringify({ type: 'vote' }), 7001, '127.0.0.1'), ms);`,
+  });
+  const starts = ['--start', 'node counter.cjs', '--start', 'node voter.cjs'];
+  const faults: readonly Fault[] = [
+    { kind: 'delay', when: { event: 'send thanks', nth: 2 }, ms: 5 },
+    { kind: 'pause', when: { event: 'receive vote', nth: 2 }, ms: 50, who: ['start0'] },
+  ];
+  await withSession(starts, { cwd }, async (session) =>
+    session.save(join(cwd, schedule), await session.run({ seed: 0, faults }, usualRules), usualRules, []),
+  );
+  const varied = await launchHere(cwd, ['replay', schedule, '--without', lost, '--json', '--out', schedule, ...starts]);
+  const { sentences, missedFaults } = JSON.parse(varied.stdout) as ReplayReport;
+  expect(sentences.map(({ text }) => translateText(text))).toEqual([expect.stringContaining('it is lost'), expect.stringMatching(pause)]);
+  expect(missedFaults).toEqual([faults[0]]);
+  expect(inOneLine((await launchHere(cwd, ['replay', schedule])).stderr)).toMatch(
+    /The same run.*counter pauses.*The fault "delay" did not happen/,
+  );
+});

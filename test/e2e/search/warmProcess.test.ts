@@ -35,15 +35,15 @@ import('./b.mjs').then(({ list }) => console.log(list.push(1)));`;
 
 it.each([
   ['an uncaught error', "setTimeout(() => { throw new Error('a'); });", 1],
-  ['process.exit @variant', 'setTimeout(() => process.exit(4));', 4],
-  ['a rejection @variant', "Promise.reject(new Error('a'));", 1],
+  ['process.exit', 'setTimeout(() => process.exit(4));', 4],
+  ['a rejection', "Promise.reject(new Error('a'));", 1],
 ])('keeps its process after %s, and runs nothing that was pending', async (_, ending, code) => {
   const source = `process.on('exit', console.log); ${ending} setTimeout(console.log, 50, 'too late');`;
   const { runs, processes, outputs } = await runThreeTimes(source);
   expect({ processes, outputs, ended: runs[2].ended }).toEqual({ processes: 1, outputs: Array(3).fill(String(code)), ended: code });
 });
 
-it('runs the microtasks of a listener of exit, but not its ticks @variant', async () => {
+it('runs the microtasks of a listener of exit, but not its ticks', async () => {
   const source = "process.on('exit', () => { Promise.resolve('job').then(console.log); process.nextTick(console.log, 'tick'); });";
   expect(await runThreeTimes(source)).toMatchObject({ processes: 1, outputs: ['job', 'job', 'job'] });
 });
@@ -58,8 +58,8 @@ it('lets no code act after process.exit', async () => {
 
 it.each([
   ['only its callers wait', 'main().then(() => {});', true],
-  ['another call waits too @variant', 'main(); new Promise(() => {}).then(() => {});', undefined],
-  ['code runs afterwards @variant', 'let wake; new Promise((r) => { wake = r; }).then(() => {}); main().catch(() => wake());', undefined],
+  ['another call waits too', 'main(); new Promise(() => {}).then(() => {});', undefined],
+  ['code runs afterwards', 'let wake; new Promise((r) => { wake = r; }).then(() => {}); main().catch(() => wake());', undefined],
 ])('tells whether process.exit hides no deadlock if %s', async (_, start, expected) => {
   const cwd = makeFolder({ 'app.cjs': `async function main() { await new Promise(setImmediate); process.exit(); }\n${start}` });
   const run = await withScheduledCommand({ command: [process.execPath, 'app.cjs'], cwd }, (command) =>
@@ -71,14 +71,14 @@ it.each([
 
 it.each([
   ['Array.prototype.a = 1;', ['change', 'Array.prototype.a']],
-  ["require('events').defaultMaxListeners = 1; // @variant", ['change', 'events.defaultMaxListeners']],
-  ['process.env = { ...process.env }; // @variant', ['change', 'process.env']],
-  ['process.stdout.write = () => true; // @variant', ['change', 'process.stdout.write']],
-  ["require('fs').writeFileSync('package.json', '{}'); // @variant", ['change', 'package.json']],
-  ["require('fs').openSync(__filename); // @variant", ['openFile', '']],
-  ["require('http'); // @variant", ['feature', 'node:http']],
-  ['new MessageChannel(); // @variant', ['resource', 'MESSAGEPORT']],
-  ["try { process.dlopen(module, 'a.node'); } catch {} // @variant", ['addon', 'a.node']],
+  ["require('events').defaultMaxListeners = 1; //", ['change', 'events.defaultMaxListeners']],
+  ['process.env = { ...process.env }; //', ['change', 'process.env']],
+  ['process.stdout.write = () => true; //', ['change', 'process.stdout.write']],
+  ["require('fs').writeFileSync('package.json', '{}'); //", ['change', 'package.json']],
+  ["require('fs').openSync(__filename); //", ['openFile', '']],
+  ["require('http'); //", ['feature', 'node:http']],
+  ['new MessageChannel(); //', ['resource', 'MESSAGEPORT']],
+  ["try { process.dlopen(module, 'a.node'); } catch {} //", ['addon', 'a.node']],
 ])('ends its process after %s', async (source, obstacle) => {
   const { runs, processes } = await runThreeTimes(source);
   expect({ processes, obstacle: runs[0].obstacle }).toEqual({ processes: 3, obstacle });
@@ -109,7 +109,7 @@ process.on('exit', () => { hidden[key] = 1; });`;
   expect(translateText(report.freshProcesses)).toContain('repeating a run gave another result');
 });
 
-it('reports a failure of a search with delays as a new process prints it @variant', async () => {
+it('reports a failure of a search with delays as a new process prints it', async () => {
   const source =
     "let isLoaded = false; require('fs').stat('.', () => { isLoaded = true; });\nsetTimeout(() => { if (!isLoaded) throw new Error('early'); }, 50);";
   const cwd = makeFolder({ 'app.cjs': source });
@@ -119,7 +119,7 @@ it('reports a failure of a search with delays as a new process prints it @varian
   expect((await launchHere(cwd, ['replay', failure.file])).stderr).toContain('The same failure, in the same order');
 });
 
-it.each([1, 7, 11, 13])('finds the outcomes that plain processes have for generated program %i @variant', async (seed) => {
+it.each([1, 7, 11, 13])('finds the outcomes that plain processes have for generated program %i', async (seed) => {
   const program = generateProgram(seed);
   const cwd = makeFolder();
   writeProgram(cwd, program);
@@ -128,7 +128,7 @@ it.each([1, 7, 11, 13])('finds the outcomes that plain processes have for genera
   expect({ outcomes: outcomesIn(report), doubts: report.doubts }, program.source).toEqual({ outcomes: expected, doubts: [] });
 });
 
-it('starts once if a resolver loads its preload again, and says which option keeps the process from staying @variant', async () => {
+it('starts once if a resolver loads its preload again, and says which option keeps the process from staying', async () => {
   const again = `const path = ${JSON.stringify(join(dirname(commandLine), 'scheduler.cjs'))};\ndelete require.cache[path]; require(path);`;
   const cwd = makeFolder({ 'app.cjs': "setTimeout(console.log, 1, 'a');", 'again.cjs': again });
   const env = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --require ./again.cjs` };

@@ -23,7 +23,7 @@ describe('a signal', () => {
   it.each<[string, readonly string[]]>([
     ['a program', [...run, 'app.mjs']],
     ['a command that has left the group', [...run, '--', 'setsid', process.execPath, 'app.mjs']],
-  ])('to the process group, or only to the command line, reaches %s once @variant %#', async (_, command) => {
+  ])('to the process group, or only to the command line, reaches %s once', async (_, command) => {
     const machine = prepare();
     const { child, read, ended } = startSession(machine, command);
     await read('ready');
@@ -38,7 +38,7 @@ describe('a signal', () => {
     expect(await ended).toMatchObject({ stdout: ['ready', ...toGroup, ...toCommandLine, 'read end\n'].join('\n'), stderr: '', code: 7 });
   });
 
-  it('from a terminal reaches the program once, and so does one to the command line there @variant', async () => {
+  it('from a terminal reaches the program once, and so does one to the command line there', async () => {
     const machine = prepare();
     const { child, read, ended } = startInTerminal(machine, [...run, 'app.mjs']);
     await read('ready');

@@ -123,11 +123,11 @@ const soakOnly = byEffort<Readonly<Record<string, readonly string[]>>>(
 
 const cases = nodes.flatMap((node) => writeModes.map((writeMode) => ({ ...node, writeMode })));
 
-describe.each(cases)('program exits under Node $version, $writeMode recording @variant %#', ({ path, writeMode }) => {
+describe.each(cases)('program exits under Node $version, $writeMode recording', ({ path, writeMode }) => {
   // tracer/exit.test.ts has the exits that flush a buffer.
   const exits = endings.filter(({ isLastRecordWritten }) => writeMode === 'mapped' || !isLastRecordWritten);
   it.each(without(exits, soakOnly[writeMode] ?? [], ({ name }) => name))(
-    'the trace is readable and counts lost records if the program $name @variant %#',
+    'the trace is readable and counts lost records if the program $name',
     async ({ source, isLastRecordWritten, code, signal, options = '' }) => {
       const folder = makeFolder();
       writeFileSync(join(folder, 'program.cjs'), source);

@@ -45,7 +45,7 @@ process.on('SIGTERM', () => {});`;
 it.runIf(process.platform !== 'win32').concurrent.for([
   ['Stop Program', ['launches.cjs'], null, { code: 143, signal: null }],
   ['Ctrl+C for a cluster', ['--start', 'node waits.cjs; true'], 'SIGINT', { code: null, signal: 'SIGINT' }],
-] as const)('%s waits for a slow heap snapshot @variant %#', async ([, args, signal, ended], { onTestFinished }) => {
+] as const)('%s waits for a slow heap snapshot', async ([, args, signal, ended], { onTestFinished }) => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'waits.cjs'), waits);
   writeFileSync(join(cwd, 'launches.cjs'), launches);

@@ -59,7 +59,7 @@ const sample = [
 
 describe.each(nodes)('under Node $version', ({ path }) => {
   it.concurrent.each([...byEffort(sample, path === node ? table : sample), ...withOtherCode])(
-    '%s has its usual effect on a program that is %s (handler: %s) @variant %#',
+    '%s has its usual effect on a program that is %s (handler: %s)',
     async (...row) => {
       const expected = row[2] ? await stop([path], ...row) : { ended: [null, row[0]], output: '' };
       expect(await stop([node, commandLine, 'run', '--quiet', ...(path === node ? [] : ['--node', path])], ...row)).toEqual(expected);
@@ -77,7 +77,7 @@ void (async () => await new Promise(() => {}))();`;
   expect(createCheckReport(trace, null).leftNotes).toEqual([expect.stringMatching(/needs [\d.]+\sMB more memory than is free/)]);
 });
 
-it('a stop has no snapshot while a child runs, which may end only with its parent @variant', async () => {
+it('a stop has no snapshot while a child runs, which may end only with its parent', async () => {
   const trace = join(makeFolder(), 'run.ctrace');
   await stop([node, commandLine, 'run', '--quiet', '--out', trace], 'SIGTERM', 'idle beside a child', false);
   expect(observationsOf(loadTrace(trace).trace, 'stopSignalled')).toEqual([]);

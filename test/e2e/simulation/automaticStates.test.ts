@@ -16,7 +16,7 @@ socket.bind(7001 + id, '127.0.0.1', () => setTimeout(() => socket.send('LEAD', 7
 setTimeout(() => socket.close(), 500);
 `;
 
-it('--expect means the band if another object has a field of the same name @variant', async () => {
+it('--expect means the band if another object has a field of the same name', async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'peer.cjs'), peer);
   const options = ['--faults=lose', '--json', '--runs=1', '--no-timeline', '--expect', 'at most one role=leader'];

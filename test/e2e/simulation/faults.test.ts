@@ -97,18 +97,18 @@ it('a chunk can arrive in two parts', async () => {
 it.each([
   ['crash', 'safe,old+new,new,new,missing', 'crashes and is down for 50.0 ms.'],
   ['power', 'safe,old,old,,missing', 'loses its power for 50.0 ms, before it has synced appended (node.cjs:35).'],
-] as const)('after a %s right behind a send, the files are %s @variant %#', async (kind, files, told) => {
+] as const)('after a %s right behind a send, the files are %s', async (kind, files, told) => {
   const { lines, story } = await simulate(starts('node.cjs', 'store'), [{ kind, when: after('send confirm'), ms: 50 }]);
   expect([lines[1], story]).toEqual([files, [expect.stringMatching(/^node sends confirm \(node.cjs:\d+\), and node /)]]);
   expect(story[0]).toContain(told);
 });
 
-it('a forked node is restarted with what its parent had told it, and only a kill is seen by the parent @variant', async () => {
+it('a forked node is restarted with what its parent had told it, and only a kill is seen by the parent', async () => {
   const faults = (['crash', 'kill'] as const).map((kind, at): Fault => ({ kind, when: { atMs: 200 * (at + 1) }, ms: 50, who: ['main/1'] }));
   expect((await simulate(['node.cjs', 'parent'], faults)).lines).toEqual(['listens on 7302', 'listens on 7302', 'SIGKILL']);
 });
 
-it('a client that waits for a lost answer does not finish @variant', async () => {
+it('a client that waits for a lost answer does not finish', async () => {
   const command = [...starts('node.cjs', 'answerer'), 'node.cjs', 'asker'];
   const { result, story } = await simulate(command, [{ kind: 'lose', when: after('send answer'), ms: 0 }], {
     ...usualRules,
@@ -192,7 +192,7 @@ it('a failure without a fault names the datagram that has overtaken another', as
   expect(stdout).toMatch(/without any injected fault:\n.*has received TWO .*overtakes the earlier datagram ONE \(two.cjs:2\)/);
 });
 
-it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it @variant', async () => {
+it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it', async () => {
   const { cwd, cli } = project();
   // The second plan of this seed fails. The soak test `faults` searches for the same bug from the default seed.
   const found = await cli(['explore', '--faults=crash', '--json', '--seed=27', '--jobs=1', ...commit('log')]);
@@ -224,7 +224,7 @@ it('a search finds the one crash that a two-phase commit needs, and replay repea
   ]);
 });
 
-it('a search without a failure says what it has tried @variant', async () => {
+it('a search without a failure says what it has tried', async () => {
   const { code, stdout } = await project().cli(['explore', '--faults=crash,lose', '--runs=2', ...commit('none')]);
   expect([code, stdout]).toEqual([
     0,
@@ -232,7 +232,7 @@ it('a search without a failure says what it has tried @variant', async () => {
   ]);
 });
 
-it('an invariant of the end is checked after the faults, and one that matches no variable is refused @variant', async () => {
+it('an invariant of the end is checked after the faults, and one that matches no variable is refused', async () => {
   const { cli } = project();
   const search = (expectation: string) =>
     cli(['explore', '--faults=all', '--no-timeline', '--duration=1s', '--expect', expectation, ...starts('commit.cjs', 'a')]);
@@ -244,7 +244,7 @@ it('an invariant of the end is checked after the faults, and one that matches no
   expect([unknown.code, unknown.stderr]).toEqual([2, expect.stringContaining('No assignment to leader was recorded')]);
 });
 
-it('a ready-made invariant reads the states that a program publishes, and not its variables of that name @variant', async () => {
+it('a ready-made invariant reads the states that a program publishes, and not its variables of that name', async () => {
   const { cwd, cli } = project();
   const publish =
     "require('node:diagnostics_channel').channel('trace-concurrency').publish({ node: process.argv[2], state: { role: role.kind } })";
@@ -259,7 +259,7 @@ it('a ready-made invariant reads the states that a program publishes, and not it
   expect(stdout.replaceAll(/\s+/g, ' ')).toContain('(a: role = leader; b: role = leader)');
 });
 
-it('what the user has done step by step is a schedule that replays @variant', async () => {
+it('what the user has done step by step is a schedule that replays', async () => {
   const { cli } = project();
   const actions = ['deliver all', 'deliver all', 'crash commit :7200', 'deliver 5', 'repeat 6', 'heal commit :7200', 'wait 200ms'];
   const stepped = await cli(['explore', '--step', '--json', ...commit('log')], actions.join('\n'));
@@ -273,7 +273,7 @@ it('what the user has done step by step is a schedule that replays @variant', as
   expect((await cli(['replay', 'run.schedule.json'])).stderr).toContain('The same failure, in the same order');
 });
 
-it('a run that is taken step by step is judged at its end, or says that it was stopped before @variant', async () => {
+it('a run that is taken step by step is judged at its end, or says that it was stopped before', async () => {
   const { cwd, cli } = project();
   writeFileSync(join(cwd, 'peer.cjs'), "let role = 'new'; setTimeout(() => { role = 'follower'; }, 500);");
   const step = (input: string) =>

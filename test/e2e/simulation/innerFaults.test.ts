@@ -38,17 +38,14 @@ it.each<[string, string, Fault, string]>([
 it.each([
   ['direct', 'delivered synchronously: count'],
   ['acknowledged', 'handled immediately: count'],
-])(
-  'no fault hits a message of the %s transport, and a doubt says why instead of calling the nodes silent @variant %#',
-  async (transport, reason) => {
-    const { run, ...result } = await simulate(`instances.cjs ${transport}`, [late]);
-    expect(result).toMatchObject({ printed: '1 2 3 later', doubts: [expect.stringContaining(reason)] });
-    const evidence = { ...run, isEndJudged: true, hits: 1 };
-    expect(doubtsOf({ invariants: null, expectations: [], fields: {} }, evidence).map((doubt) => translateText(doubt))).toEqual([
-      expect.stringContaining('no message that a fault can affect'),
-    ]);
-  },
-);
+])('no fault hits a message of the %s transport, and a doubt says why instead of calling the nodes silent', async (transport, reason) => {
+  const { run, ...result } = await simulate(`instances.cjs ${transport}`, [late]);
+  expect(result).toMatchObject({ printed: '1 2 3 later', doubts: [expect.stringContaining(reason)] });
+  const evidence = { ...run, isEndJudged: true, hits: 1 };
+  expect(doubtsOf({ invariants: null, expectations: [], fields: {} }, evidence).map((doubt) => translateText(doubt))).toEqual([
+    expect.stringContaining('no message that a fault can affect'),
+  ]);
+});
 
 it.each([
   ['timer', late, '1 later 2 3'],
@@ -61,14 +58,11 @@ it.each([
       ...['immediate', 'microtask', 'promise', 'awaited'].map((way) => [way, late, '1 later 2 3']),
     ],
   ),
-] as [string, Fault, string][])(
-  'a call that the sender defers with its own %s gets the fault %j @variant %#',
-  async (way, fault, printed) => {
-    expect(await simulate(`deferred.cjs ${way}`, [fault])).toMatchObject({ printed, doubts: [] });
-  },
-);
+] as [string, Fault, string][])('a call that the sender defers with its own %s gets the fault %j', async (way, fault, printed) => {
+  expect(await simulate(`deferred.cjs ${way}`, [fault])).toMatchObject({ printed, doubts: [] });
+});
 
-it('a timer that changes its node and then calls a peer is no network @variant', async () => {
+it('a timer that changes its node and then calls a peer is no network', async () => {
   expect(await simulate('deferred.cjs working', [late])).toMatchObject({
     printed: '1 2 3 later',
     doubts: [expect.stringContaining('synchronously')],
@@ -82,7 +76,7 @@ it('an invariant gets the state of each instance, with an enum by its number or 
   expect(run.failure?.node?.name).toBe('right');
 });
 
-it('the story has the times of the diagram, and names the message that waits behind a late one @variant', async () => {
+it('the story has the times of the diagram, and names the message that waits behind a late one', async () => {
   const trace = join(makeFolder(), 'run.ctrace');
   const checks = { expectations: ['never phase=1 and phase=Alone'], fields: { instances: ['Peer'], stateFields: ['phase'] } };
   const sentences = await withSession(['instances.cjs', 'constant'], { checks }, async (session) =>
@@ -110,7 +104,7 @@ it('the driver has the name of the picture before any run is traced, and a searc
   });
 });
 
-it('a function that can be held has one frame in a stack, which is anonymous if its message was late @variant', async () => {
+it('a function that can be held has one frame in a stack, which is anonymous if its message was late', async () => {
   const { printed } = await simulate('instances.cjs constant stack', [{ ...late, when: count(3) }]);
   const prompt = 'at Peer.take (:48,at Timeout._onTimeout (:11';
   expect(printed).toBe(`1 ${prompt} 2 ${prompt} later 3 at :48`);
@@ -141,7 +135,7 @@ it('the messages of instances are delivered step by step, and a replay takes the
   });
 });
 
-it('a request is cut off with the instance that has made it, also on the pooled socket of another @variant', async () => {
+it('a request is cut off with the instance that has made it, also on the pooled socket of another', async () => {
   const { printed } = await simulate('innerServers.cjs', [{ kind: 'partition', when: { atMs: 60 }, who: ['main@west'], ms: 500 }]);
   expect(printed).toBe('east east west');
 });
@@ -169,7 +163,7 @@ it('a schedule that knows only the thread of several ports still hits its messag
   expect(run.history.map(({ text }) => text)).toEqual(['main sends baton to main', 'main sends baton to main', 'main ends']);
 });
 
-it('a node has one name in the run, its picture and its invariants @variant', async () => {
+it('a node has one name in the run, its picture and its invariants', async () => {
   const file = join(makeFolder(), 'run.ctrace');
   const command = ['5001 5002', '5002 9000'].flatMap((rest) => ['--start', `node addressed.cjs localhost:${rest}`]);
   const invariant: Invariant = { name: 'low', holds: (nodes) => nodes['addressed :5002']?.limit !== 9000 };
@@ -182,7 +176,7 @@ it('a node has one name in the run, its picture and its invariants @variant', as
   expect(run.failure?.detail).toBe('low');
 });
 
-it('a replay prints with the names of the picture @variant', async () => {
+it('a replay prints with the names of the picture', async () => {
   const [trace, schedule] = [join(makeFolder(), 'run.ctrace'), join(makeFolder(), 'run.schedule.json')];
   await withSession(['instances.cjs', 'direct'], {}, async (session) => {
     const run = await session.run({ seed: 0, faults: [] }, usualRules, { trace });

@@ -23,7 +23,7 @@ it.each(nodes)('a program observes the same as with real sockets, children and w
   expect(printedBy(simulated).split('\n')).toEqual(real.stdout.split('\n'));
 });
 
-it('time passes in a loop of immediates, a connection starts at the time of its call, and output is read when it is printed @variant', async () => {
+it('time passes in a loop of immediates, a connection starts at the time of its call, and output is read when it is printed', async () => {
   const cwd = makeFolder();
   const child = 'setTimeout(() => console.log(Date.now()), 100); setTimeout(() => {}, 200)';
   const app = `const net = require('node:net'); let isDone = false;
@@ -49,7 +49,7 @@ it.each([
   ["require('node:cluster').fork();", 'app.js uses node:cluster (app.js:1)'],
   ["require('node:fs').watch('.');", 'app.js watches a file (app.js:1)'],
   ['setTimeout(() => {}, 1);', 'none of these faults can affect the program'],
-])('%s is refused in one line @variant %#', async (code, message) => {
+])('%s is refused in one line', async (code, message) => {
   const { stdout, stderr, code: exitCode } = await exploreFiles({ 'app.js': code }, 'app.js');
   expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
 });
@@ -65,7 +65,7 @@ it.skipIf(!canRunWithoutNetwork())('in a namespace without a network, a connecti
   expect([code, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
 });
 
-it('a search gives no all-clear for a node that never ran, or for a value that never occurs @variant', async () => {
+it('a search gives no all-clear for a node that never ran, or for a value that never occurs', async () => {
   const files = { 'app.js': "function lead(node) { node.role = 'leader'; } lead({}); require('node:net').createServer().listen(0);" };
   const search = (...args: readonly string[]) =>
     exploreFiles(files, '--runs=2', '--expect=at most one role=Leader', '--start=node app.js', ...args);
@@ -108,7 +108,7 @@ it('a program that does not repeat itself is refused, with the first event that 
   ]);
 });
 
-it('an npm script is a node, unless it starts several programs at once @variant', async () => {
+it('an npm script is a node, unless it starts several programs at once', async () => {
   const scripts = { prestart: 'node setup.js', start: 'node app.js', both: 'node app.js & node app.js & wait' };
   const files = {
     'package.json': JSON.stringify({ scripts }),

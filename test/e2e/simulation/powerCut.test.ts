@@ -73,7 +73,7 @@ it('a power cut at a truncation keeps it, and names the files that it has simula
   });
 });
 
-it('a truncation is a step of its own with O_SYNC too, and a rewrite that no cut can interrupt is named @variant', async () => {
+it('a truncation is a step of its own with O_SYNC too, and a rewrite that no cut can interrupt is named', async () => {
   const program = `const fs = require('node:fs');
     if (fs.readFileSync('atOnce', 'utf8') === 'new') console.error(fs.statSync('inSteps').size);
     else require('node:net').createServer().listen(7300, '127.0.0.1', async () => {

@@ -73,7 +73,7 @@ it('a message that is lost from a mailbox has its arrow', async () => {
   expect([...graphOf(loadTrace(trace).trace).messages.fate]).toEqual([fateCode.delivered, fateCode.delivered, fateCode.lost]);
 });
 
-it('the calls that a package schedules are held with --include, as the doubt advises @variant', async () => {
+it('the calls that a package schedules are held with --include, as the doubt advises', async () => {
   const cwd = makeFolder();
   mkdirSync(join(cwd, 'node_modules/courier'), { recursive: true });
   writeFileSync(join(cwd, 'node_modules/courier/index.js'), 'module.exports = (to, item) => void setImmediate(() => to.take(item));');
@@ -83,7 +83,7 @@ it('the calls that a package schedules are held with --include, as the doubt adv
   expect(await simulate('packaged', late, including)).toEqual({ printed: '3 unread=0 1 2', doubts: [] });
 });
 
-it("a driver's queue is emptied step by step, and a replay takes the same course @variant", async () => {
+it("a driver's queue is emptied step by step, and a replay takes the same course", async () => {
   await withSession(['queues.cjs', 'driven'], usual, async (session) => {
     const stepped = await session.cluster.run({}, async (machine) => {
       const steps = new StepByStep(new Simulation(machine, { plan: { seed: 0, faults: [] }, rules: usualRules, invariants: [] }));
@@ -108,7 +108,7 @@ it.each([
   expect(checksumsOf(await withSession(file.command, usual, (session) => session.run(file, file.rules)))).toEqual(file.checksums);
 });
 
-it('a schedule of version 6 keeps the sender of a call that a helper makes without data from its node @variant', async () => {
+it('a schedule of version 6 keeps the sender of a call that a helper makes without data from its node', async () => {
   const stored = JSON.parse(readFileSync(join(import.meta.dirname, '../../fixtures/mixed-6.schedule.json'), 'utf8'));
   const program = join(makeFolder(), 'wake.cjs');
   writeFileSync(

@@ -27,17 +27,14 @@ it.each([
   ['partition', 20_000, 'ETIMEDOUT after 14 s'],
   ['partition', 5000, ''],
   ['pause', 20_000, ''],
-] as const)(
-  'with a fault of the kind %s for %i ms, an idle connection with keep-alive gets "%s" @variant %#',
-  async (kind, ms, expected) => {
-    const cwd = makeFolder({
-      'server.js': "require('node:net').createServer().listen(7001);",
-      'client.js': `require('node:net').connect({ port: 7001, keepAlive: true, keepAliveInitialDelay: 2000 })
+] as const)('with a fault of the kind %s for %i ms, an idle connection with keep-alive gets "%s"', async (kind, ms, expected) => {
+  const cwd = makeFolder({
+    'server.js': "require('node:net').createServer().listen(7001);",
+    'client.js': `require('node:net').connect({ port: 7001, keepAlive: true, keepAliveInitialDelay: 2000 })
       .on('error', ({ code }) => console.log(code, 'after', Math.round(process.uptime()), 's'));`,
-    });
-    const faults: readonly Fault[] = [{ kind, ms, when: { atMs: 3000 }, who: ['start0'] }];
-    const command = ['--start', 'node server.js', '--start', 'node client.js'];
-    const result = await withSession(command, { cwd }, (session) => session.run({ seed: 0, faults }, usualRules));
-    expect(printedBy(result).trim()).toBe(expected);
-  },
-);
+  });
+  const faults: readonly Fault[] = [{ kind, ms, when: { atMs: 3000 }, who: ['start0'] }];
+  const command = ['--start', 'node server.js', '--start', 'node client.js'];
+  const result = await withSession(command, { cwd }, (session) => session.run({ seed: 0, faults }, usualRules));
+  expect(printedBy(result).trim()).toBe(expected);
+});

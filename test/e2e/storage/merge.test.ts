@@ -22,7 +22,7 @@ function moveToOtherMachine(trace: string): string {
   return writePrivateFile(`${trace}.moved`, packRun({ manifest: moved, threads, damage: null }));
 }
 
-it('pairs TLS connections through a relay, and explains a wait down to the line on the other machine @variant', async () => {
+it('pairs TLS connections through a relay, and explains a wait down to the line on the other machine', async () => {
   const cwd = makeFolder();
   const portFile = join(cwd, 'port');
   // A launcher takes all children of its process for a part of its run.

@@ -142,7 +142,7 @@ describe('what a release has stored', () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining(expected)]);
   });
 
-  it('replays the paths with data that release 7 took for names, also from a variation and without a failure @variant', async () => {
+  it('replays the paths with data that release 7 took for names, also from a variation and without a failure', async () => {
     const [cwd, stored] = [makeProject(), join(clusterRelease, 'keys.schedule.json')];
     const replay = (...args: string[]) => runCliHere(cwd, 'replay', ...args, '--start', 'node counter.mjs server', 'keys.mjs');
     writeFileSync(join(cwd, 'old.schedule.json'), JSON.stringify({ ...readJson(stored), failure: null }));

@@ -51,7 +51,7 @@ it('a slow request makes both services upload, and its trace id leads to the lin
   expect([other.code, existsSync(join(cwd, 'none.ctrace'))]).toEqual([1, false]);
 });
 
-it('a store that cannot be written changes nothing for the program, and the loss is shown @variant', async () => {
+it('a store that cannot be written changes nothing for the program, and the loss is shown', async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'store'), 'a file');
   writeFileSync(join(cwd, 'app.mjs'), 'console.log("done"); process.exitCode = 3;');

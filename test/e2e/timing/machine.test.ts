@@ -45,7 +45,7 @@ describe.runIf(isSampled).each(nodes)('system counters under Node $version', ({ 
 });
 
 it.each<readonly [string, string]>([['full', 'mapped'], ['watch', 'buffered'], ...onlyThorough(['full', 'buffered'], ['watch', 'mapped'])])(
-  'a thread samples its heap and its event loop at level %s, in %s mode @variant %#',
+  'a thread samples its heap and its event loop at level %s, in %s mode',
   async (level, mode) => {
     const file = join(makeFolder(), 'sleeps.mjs');
     writeFileSync(file, 'for (let round = 0; round < 8; round++) await new Promise((resolve) => setTimeout(resolve, 40));');

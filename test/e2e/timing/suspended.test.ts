@@ -28,7 +28,7 @@ async function continueLater(pid: number): Promise<void> {
 }
 
 it.runIf(process.platform === 'linux').each(['full', 'watch'])(
-  'a stop is no stall, and starts no closer look, at level %s @variant %#',
+  'a stop is no stall, and starts no closer look, at level %s',
   async (level) => {
     const ending = await recordSource('app.cjs', source, ['--level', level], {
       thresholds: realThresholds,
@@ -41,7 +41,7 @@ it.runIf(process.platform === 'linux').each(['full', 'watch'])(
 );
 
 it.runIf(process.platform === 'linux')(
-  'the launcher sees a stop that the tracer does not, because the program handles SIGCONT @variant',
+  'the launcher sees a stop that the tracer does not, because the program handles SIGCONT',
   async () => {
     const program = `process.once('SIGCONT', () => clearInterval(timer)); const timer = setInterval(() => {}, 1000);
 console.log(process.pid); process.kill(process.pid, 'SIGSTOP');`;

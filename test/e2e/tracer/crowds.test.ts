@@ -32,7 +32,7 @@ it.each([
     0,
     [expect.stringMatching(/limit of different events .* listeners that were added too late can be missing. To check for them, record/)],
   ],
-])('a late listener %s @variant %#', async (_, source, count, gaps) => {
+])('a late listener %s', async (_, source, count, gaps) => {
   const trace = await traceOfCrowd(source);
   expect([observationsOf(trace, 'lateListener').length, trace.header.gaps]).toEqual([count, gaps]);
 });
@@ -53,7 +53,7 @@ server.listen(0, '127.0.0.1', async () => {
   expect(trace.header.gaps).toEqual([]);
 });
 
-it('handles whose stacks were not read are no gap, and a skipped callback is recorded behind 2,000 others @variant', async () => {
+it('handles whose stacks were not read are no gap, and a skipped callback is recorded behind 2,000 others', async () => {
   const trace = await traceOfCrowd(`const { setTimeout: sleep } = require('node:timers/promises');
 for (let count = 0; count < 1000; count++) require('node:net').connect({ port: 1, lookup() {} }).setTimeout(60_000);
 for (let count = 0; count < 1000; count++) new Function('wait', 'wait(60_000)')(sleep);
@@ -66,7 +66,7 @@ setTimeout(process.exit, 200);`);
   expect([observationsOf(trace, 'callbackSkipped').length, trace.header.gaps]).toEqual([2001, []]);
 });
 
-it('a late listener of the end of a stream is recorded behind 5,000 streams @variant', async () => {
+it('a late listener of the end of a stream is recorded behind 5,000 streams', async () => {
   const trace = await traceOfCrowd(`for (let count = 0; count < 5000; count++) new PassThrough().destroy();
 const source = new PassThrough().end().resume();
 setTimeout(() => source.on('end', () => {}), 10);`);
@@ -85,7 +85,7 @@ process.cwd = () => { process.exitCode = 3; }; require('node:fs').readFileSync('
   expect([trace.header.gaps, trace.header.ended.code]).toEqual([[], 0]);
 });
 
-it('a stream whose origin was refused is described when the program touches it, and counted if it is blocked @variant', async () => {
+it('a stream whose origin was refused is described when the program touches it, and counted if it is blocked', async () => {
   const trace = await traceOfCrowd(`for (let count = 0; count < 1500; count++) new Writable().destroy();
 for (const sink of (globalThis.kept = Array.from({ length: 100 }, () => new Writable({ write() {} })))) for (const chunk of 'ab') sink.write(chunk);`);
   expect(recordedThingsOf(trace).length).toBeLessThan(1000);
@@ -95,7 +95,7 @@ for (const sink of (globalThis.kept = Array.from({ length: 100 }, () => new Writ
   expect(trace.header.gaps).toEqual([expect.stringContaining('limit of stacks to read')]);
 });
 
-it('streams that have ended are let go before their callback is over @variant', async () => {
+it('streams that have ended are let go before their callback is over', async () => {
   const { header } = await traceOfCrowd(`require('node:v8').setFlagsFromString('--expose-gc');
 for (let count = 0; count < 400; count++) Object.assign(new PassThrough(), { data: new Array(25_000).fill(0.5) }).destroy();
 process.nextTick(() => {
@@ -106,7 +106,7 @@ process.nextTick(() => {
   expect(header.ended.code).toBeLessThan(40);
 });
 
-it('a listener gets its line behind those of 40 other events and 200 for the close of a stream, which take no stacks @variant', async () => {
+it('a listener gets its line behind those of 40 other events and 200 for the close of a stream, which take no stacks', async () => {
   const trace = await traceOfCrowd(`const source = new PassThrough();
 for (let event = 0; event < 40; event++) source.on('other' + event, () => {});
 for (let count = 0; count < 200; count++) source.once('close', () => {}).removeAllListeners('close');

@@ -64,8 +64,8 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runPlain, runTraced } = runsUnder(path);
 
   describe('at the end of a thread', () => {
-    for (const [at, [name, { code, ends }]] of without(Object.entries(exits), soakOnly).entries()) {
-      it.concurrent(`records everything when a program ${name} @variant ${at}`, async () => {
+    for (const [name, { code, ends }] of without(Object.entries(exits), soakOnly)) {
+      it.concurrent(`records everything when a program ${name}`, async () => {
         const traced = await runTraced(code);
         // Only Node.js knows how it prints an error and reports a kill.
         const isKnown = ends !== undefined && !code.includes('Error') && !code.includes('null.x');

@@ -23,32 +23,32 @@ process.once('beforeExit', () => console.log(fs.existsSync(__dirname + '/seen.tx
 const scenarios: Readonly<Record<string, string>> = {
   'a worker from a file URL': "new Worker(require('node:url').pathToFileURL(f))",
   'an eval worker': "new Worker(code.replaceAll('__dirname', JSON.stringify(__dirname)), { eval: true })",
-  'a worker from a data URL @variant':
+  'a worker from a data URL':
     "new Worker(new URL('data:text/javascript,' + encodeURIComponent('import { createRequire } from \"node:module\"; const require = createRequire(' + JSON.stringify(f) + ');' + code.replaceAll('__dirname', JSON.stringify(__dirname)))))",
   'a worker with empty execArgv': 'new Worker(f, { execArgv: [] })',
   'a worker with an empty environment': 'new Worker(f, { env: {} })',
   'a worker with empty execArgv and environment': 'new Worker(f, { execArgv: [], env: {} })',
   'a worker that shares the environment': 'new Worker(f, { env: SHARE_ENV })',
   'a worker that shares the environment and has execArgv': "new Worker(f, { env: SHARE_ENV, execArgv: ['--no-warnings'] })",
-  'a worker whose options are inherited @variant': 'new Worker(f, Object.create({ env: {}, execArgv: [] }))',
-  'a worker, also of a subclass @variant': 'new (class Mine extends Worker {})(f)',
+  'a worker whose options are inherited': 'new Worker(f, Object.create({ env: {}, execArgv: [] }))',
+  'a worker, also of a subclass': 'new (class Mine extends Worker {})(f)',
   'a fork with empty execArgv': 'cp.fork(f, { execArgv: [] })',
   'a fork with an empty environment': 'cp.fork(f, { env: {} })',
   'a fork with empty execArgv and environment': 'cp.fork(f, { env: {}, execArgv: [] })',
   'a spawn': 'cp.spawn(node, [f])',
   'a spawn with an empty environment': 'cp.spawn(node, [f], { env: {} })',
-  'a spawn through a ChildProcess @variant': "new cp.ChildProcess().spawn({ file: node, args: [node, f], stdio: 'ignore' })",
+  'a spawn through a ChildProcess': "new cp.ChildProcess().spawn({ file: node, args: [node, f], stdio: 'ignore' })",
   exec: "cp.exec('\"' + node + '\" ' + f)",
-  'exec with a bare environment @variant': "cp.exec('\"' + node + '\" ' + f, { env: bare })",
+  'exec with a bare environment': "cp.exec('\"' + node + '\" ' + f, { env: bare })",
   execFile: 'cp.execFile(node, [f])',
   'a shell that adds to NODE_OPTIONS': 'cp.exec(\'NODE_OPTIONS="$NODE_OPTIONS --no-warnings" "\' + node + \'" \' + f)',
   spawnSync: 'cp.spawnSync(node, [f])',
   'spawnSync with an empty environment': 'cp.spawnSync(node, [f], { env: {} })',
   'execSync with a bare environment': "cp.execSync('\"' + node + '\" ' + f, { env: bare })",
-  'a cluster @variant':
+  'a cluster':
     "const c = require('node:cluster'); c.setupPrimary({ exec: f }); const w = c.fork(); const seen = setInterval(() => { if (fs.existsSync(__dirname + '/seen.txt') && fs.readFileSync(__dirname + '/seen.txt', 'utf8').endsWith('\\n')) { clearInterval(seen); w.kill(); } }, 20)",
-  'a worker of a worker @variant': "new Worker('new (require(\"node:worker_threads\").Worker)(' + JSON.stringify(f) + ')', { eval: true })",
-  'a child of a worker @variant': "new Worker('require(\"node:child_process\").fork(' + JSON.stringify(f) + ')', { eval: true })",
+  'a worker of a worker': "new Worker('new (require(\"node:worker_threads\").Worker)(' + JSON.stringify(f) + ')', { eval: true })",
+  'a child of a worker': "new Worker('require(\"node:child_process\").fork(' + JSON.stringify(f) + ')', { eval: true })",
 };
 
 /** Further examples of what the other cases check. */
@@ -73,13 +73,11 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
   const withoutOptions = { env: { NODE_OPTIONS: undefined } };
   const itInTurn = testsInTurn(path, withoutOptions);
-  const variantInTurn = testsInTurn(path, withoutOptions);
 
   describe('with workers and child processes', () => {
     for (const [name, code] of without(Object.entries(scenarios), soakOnly)) {
       if (process.platform === 'win32' && name.startsWith('a shell')) continue;
-      const inTurn = name.includes('@variant') ? variantInTurn : itInTurn;
-      inTurn(`traces ${name} without changing its environment`, `${head}\n${code};`, (run) => {
+      itInTurn(`traces ${name} without changing its environment`, `${head}\n${code};`, (run) => {
         expect(run.stderr).toBe('');
         const seen = run.stdout
           .trim()
@@ -93,7 +91,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       });
     }
 
-    it('traces the program that execve starts, with the NODE_OPTIONS that are passed to it @variant', async () => {
+    it('traces the program that execve starts, with the NODE_OPTIONS that are passed to it', async () => {
       const run = await runTraced(
         "process.execve(process.execPath, ['node', '-p', 'process.env.NODE_OPTIONS'], { NODE_OPTIONS: '--no-warnings' })",
       );
@@ -108,7 +106,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       },
     );
 
-    it('starts workers and children untraced if the tracer was deleted, or can no longer be read @variant', async () => {
+    it('starts workers and children untraced if the tracer was deleted, or can no longer be read', async () => {
       const run = await runTraced(
         `
       const { Worker } = require('node:worker_threads'); const cp = require('node:child_process');

@@ -42,7 +42,7 @@ if (isMainThread) {
   const socket = require('node:net').connect(workerData, '127.0.0.1', send).on('data', send);
 }`;
 
-it('a warm request takes a known number of wrapper calls, stacks and records @variant', async () => {
+it('a warm request takes a known number of wrapper calls, stacks and records', async () => {
   // On a very slow machine, the budget for stacks would refill as fast as the requests come.
   const withoutRefill = (bundle) => withCounters(bundle).replace(/\bfading=[\d.]+/, 'fading=1');
   const counts = JSON.parse((await runWithChangedTracer(withoutRefill, source)).stdout);

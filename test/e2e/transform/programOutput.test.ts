@@ -41,7 +41,7 @@ describe.each(nodes)('transform, under Node $version', ({ version, path }) => {
   it.each([
     [['order.mjs', 'sloppy.cjs', ...(isKnown ? ['using.mjs'] : [])], 'Node', ['--import', noLoader]],
     [['syntax.ts', 'assignment.cts', 'element.tsx'], 'tsx', ['--import', tsx]],
-  ])('preserves the output of %j, compared with %s @variant %#', async (names, _tool, plain) => {
+  ])('preserves the output of %j, compared with %s', async (names, _tool, plain) => {
     const { stdout, code, errors } = await expectSame(names, plain);
     expect([splitOutput({ stdout, stderr: '' }, names.length).filter((each) => each.stdout === ''), code, errors]).toEqual([[], 0, []]);
   });

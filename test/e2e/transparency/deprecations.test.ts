@@ -22,7 +22,7 @@ describe.each(nodes)('under --pending-deprecation --throw-deprecation on Node $v
   it.each([
     ['run', ['--quiet'], 'done\n\n'],
     ['explore', ['--runs', '1', '--json'], '"kind":"noFailure"'],
-  ])('%s adds no error @variant %#', async (subcommand, options, output) => {
+  ])('%s adds no error', async (subcommand, options, output) => {
     const { cwd, write } = makeMachine();
     write('app.mjs', program);
     const env = { ...process.env, NODE_OPTIONS: withNodeOptions('--pending-deprecation --throw-deprecation') };

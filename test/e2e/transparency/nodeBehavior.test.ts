@@ -34,10 +34,7 @@ const groups = [
 
 describe.each(nodes)('behavior of Node under Node $version', ({ path }) => {
   // integration/programs/sameBehavior.test.ts has processItself.mjs.
-  it.each(groupsIn('nodeBehavior', groups, [...soakOnly, 'processItself.mjs']))(
-    '%s behaves the same when traced @variant %#',
-    async (group) => {
-      await expectSameBehavior(path, 'nodeBehavior', group);
-    },
-  );
+  it.each(groupsIn('nodeBehavior', groups, [...soakOnly, 'processItself.mjs']))('%s behaves the same when traced', async (group) => {
+    await expectSameBehavior(path, 'nodeBehavior', group);
+  });
 });

@@ -38,7 +38,7 @@ function findDifferences(untraced: readonly string[], traced: readonly string[])
 }
 
 describe.each(nodes)('observable state under Node $version', ({ path }) => {
-  it('globals, modules and objects are the same when traced @variant', async () => {
+  it('globals, modules and objects are the same when traced', async () => {
     const [untraced, traced] = [makeFolder(), makeFolder()];
     const programArguments = ['--no-warnings', 'observableState.cjs'];
     expect(await run(path, [...programArguments, untraced])).toMatchObject({ code: 0, stderr: '' });

@@ -29,11 +29,11 @@ async function expectSameProgram(path: string, chosen: readonly Compiler[]): Pro
   expect(await runWith(probeOptions['all options'], program, path)).toEqual(alone);
 }
 
-it.each(nodes)('a generated program is the same with all options, on Node $version @variant', ({ path }) =>
+it.each(nodes)('a generated program is the same with all options, on Node $version', ({ path }) =>
   expectSameProgram(path, compilers.slice(0, 1)),
 );
 
-it.each(nodes)('a program from all compilers is the same with all options, on Node $version @variant', ({ path }) =>
+it.each(nodes)('a program from all compilers is the same with all options, on Node $version', ({ path }) =>
   expectSameProgram(path, compilers),
 );
 
@@ -68,7 +68,7 @@ for (const [name, start] of [['open', ''], ['frozen', 'Object.freeze(Function.pr
   ]);
 });
 
-it('--variables-in and why take names with brackets, hidden folders, links and file URLs @variant', async () => {
+it('--variables-in and why take names with brackets, hidden folders, links and file URLs', async () => {
   const chosen = ['[id]/route.mjs', 'src/.gen/a b.mjs', 'lib/c.mjs'];
   const files = [...chosen, 'other.mjs'];
   const cwd = writeFiles({

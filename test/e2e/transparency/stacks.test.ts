@@ -16,7 +16,7 @@ const soakOnly = byEffort(
 const groups = ['evaluated.mjs callSites.mjs ownHooks.mjs timers.mjs limits.mjs network.mjs'];
 
 describe.each(nodes)('stack traces under Node $version', ({ path }) => {
-  it.each(groupsIn('stacks', groups, soakOnly))('the stack traces of %s are the same when traced @variant %#', async (group) => {
+  it.each(groupsIn('stacks', groups, soakOnly))('the stack traces of %s are the same when traced', async (group) => {
     expect((await expectSameBehavior(path, 'stacks', group)).stdout).toContain('    at ');
   });
 });

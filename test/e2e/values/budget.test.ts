@@ -75,7 +75,7 @@ it('stops recording a hot async function of a package, and says that the origin 
   }
 });
 
-it("records each call of the user's own hot async function @variant", async () => {
+it("records each call of the user's own hot async function", async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'main.mjs'), `${hot} for (let at = 0; at < 1500; at++) await hot(at);`);
   const { trace } = await record(['--variables', 'main.mjs'], { cwd, node: process.execPath });
@@ -83,7 +83,7 @@ it("records each call of the user's own hot async function @variant", async () =
   expect(log.rowsOfSpot(log.recorded.spots.findIndex(({ role, name }) => role === 'parameter' && name === 'size'))).toHaveLength(1500);
 });
 
-it("records a package's hot async function again when a line of the user runs for the first time @variant", async () => {
+it("records a package's hot async function again when a line of the user runs for the first time", async () => {
   const cwd = makeFolder();
   const main = `import { hot } from 'hot/index.mjs';
 for (let at = 0; at < 3000; at++) await hot(1);
@@ -99,7 +99,7 @@ await ask();`;
   expect(log.previewOf(sizes.at(-1))).toBe("'new'");
 });
 
-it('names a lost update whose read follows writes without a record @variant', async () => {
+it('names a lost update whose read follows writes without a record', async () => {
   const cwd = makeFolder();
   const store = `const data = new Map();
 export const get = async (key) => data.get(key);

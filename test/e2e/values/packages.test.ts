@@ -43,7 +43,7 @@ it('follows imports and objects, and names no built-in module, workspace package
   expect(rows.map((row) => packageOf(log, log.rows.previous[row]))).toEqual([...Object.values(packages), '']);
 });
 
-it('proves a race in a package with the option that why has named, also if the package is installed further up @variant', async () => {
+it('proves a race in a package with the option that why has named, also if the package is installed further up', async () => {
   const top = makeFolder();
   const cwd = join(top, 'app');
   cpSync('test/programs/values/settings.cjs', join(top, 'node_modules/settings/index.js'));

@@ -100,7 +100,7 @@ it('stops at the column of an inline breakpoint, for a client that counts from 0
   expect(await client.show('count')).toBe('2');
 });
 
-it('loads the part of a long run that has the symptom, and keeps that part for its ids @variant', async () => {
+it('loads the part of a long run that has the symptom, and keeps that part for its ids', async () => {
   const folder = makeFolder();
   const main = `import { once } from 'node:events'; import { Worker, workerData as job } from 'node:worker_threads';
     if (job === null) for (const job of [1, 2, 3]) await once(new Worker(import.meta.filename, { workerData: job }), 'exit');

@@ -18,7 +18,7 @@ it.each(nodes)('changes no error, name, export or lifetime, and runs no getter o
   expectUnchangedValues(path, 40),
 );
 
-it('names no wrong writer in generated programs @variant', async () => {
+it('names no wrong writer in generated programs', async () => {
   const { counts, wrong } = await checkWriters(1, 8);
   expect(wrong).toEqual([]);
   expect(counts.recorded).toBeGreaterThan(counts.reads / 3);
@@ -59,7 +59,7 @@ it('shows each kind of object in its own way', async () => {
   expect(rows.map((row) => log.previewOf(row))).toEqual(Object.values(previews));
 });
 
-it('records only the chosen files, with the lines of their TypeScript source @variant', async () => {
+it('records only the chosen files, with the lines of their TypeScript source', async () => {
   const cwd = makeFolder();
   const decorated =
     'const tag = (value: any) => value;\ninterface Unused {\n  a: 1;\n}\n@tag\nexport class Box {\n  size: number = 41 + tag(1);\n}';

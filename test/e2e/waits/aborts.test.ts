@@ -57,7 +57,7 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
     expect(checkTrace(loadTrace(traced.trace).trace)).toEqual([]);
   });
 
-  it('level watch records no aborts, and the program behaves the same when traced @variant', async () => {
+  it('level watch records no aborts, and the program behaves the same when traced', async () => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
     const { trace, ...traced } = await record(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);

@@ -64,7 +64,7 @@ describe.each(nodes)('shared memory under Node $version', ({ path }) => {
     expect(endedWithoutNotify(lines)).toContain('sleepers.mjs:31: timed-out');
   });
 
-  it('level watch records wake-ups too @variant', async () => {
+  it('level watch records wake-ups too', async () => {
     const traced = await record(['--level', 'watch', 'lock.mjs'], { node: path, cwd: folder });
     const lines = exportLines(traced.trace);
     expect(edgesOf(lines).toSorted()).toEqual(printedEdges(traced.stdout).toSorted());

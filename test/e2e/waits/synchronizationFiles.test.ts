@@ -49,7 +49,7 @@ describe.each(nodes)('file marks under Node $version', ({ path, version }) => {
   });
 
   it.each(['full', 'watch'])(
-    'the %s level records a mark for each file that a thread reads or writes, and for nothing else @variant %#',
+    'the %s level records a mark for each file that a thread reads or writes, and for nothing else',
     async (level) => {
       const traced = await record(['--level', level, 'handOvers.mjs'], { node: path, cwd: folder });
       expect({ stderr: traced.stderr, code: traced.code }).toEqual({ stderr: '', code: 0 });
@@ -63,13 +63,13 @@ describe.each(nodes)('file marks under Node $version', ({ path, version }) => {
     },
   );
 
-  it('a file of an installed package has no mark, but one in a folder with a similar name has @variant', async () => {
+  it('a file of an installed package has no mark, but one in a folder with a similar name has', async () => {
     const write = "for (const to of ['clean-node_modules', 'node_modules']) fs.mkdirSync(to), fs.writeFileSync(to + '/a.txt', '')";
     const traced = await record(['--', path, '-e', write], { node: path, cwd: makeFolder() });
     expect(marksIn(exportLines(traced.trace)).map((mark) => mark.path)).toEqual([expect.stringMatching(/clean-node_modules.a\.txt$/)]);
   });
 
-  it('the callback of `open` has its usual stack, and a descriptor that was closed unseen gives its next file no mark @variant', async () => {
+  it('the callback of `open` has its usual stack, and a descriptor that was closed unseen gives its next file no mark', async () => {
     const script = `const fs = require('fs');
 const reader = new (require('worker_threads').Worker)("require('fs').closeSync(require('worker_threads').workerData)", { eval: true, trackUnmanagedFds: false, workerData: fs.openSync('unseen.txt', 'w') });
 reader.on('exit', () => fs.open('package.json', 'r', (_, other) => {

@@ -138,7 +138,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
       },
     );
 
-  it.each(['a.ts', ...onlyThorough('a.mts')])('works together with tsx: %s @variant', async (entry) => {
+  it.each(['a.ts', ...onlyThorough('a.mts')])('works together with tsx: %s', async (entry) => {
     const program = `import { b } from './b.ts';\nenum E { X = 1 }\nasync function f(x: number): Promise<number> { await b(x); throw new Error('boom' + E.X); }\nf(1).catch((e: Error) => { console.log(e.stack, f.toString()); return f(2); });\n`;
     const files = { [entry]: program, 'b.ts': 'export async function b(x: number): Promise<number> { await null; return x; }\n' };
     const folder = writeProgram(files);

@@ -74,10 +74,7 @@ describe.each(nodes)('the module loader, under Node $version', (node) => {
     expect(splitOutput(outcome, harmless.length).filter(({ stdout }) => stdout === '')).toEqual([]);
   });
 
-  it.each(without(Object.keys(cases), [...soakOnly, ...harmless, ...furtherCases]))(
-    'runs %s as without the tracer @variant %#',
-    async (name) => {
-      await expectSameOutput(node, sharedBundles(), name, isThorough || withWarmCache.includes(name) ? ['cold', 'warm'] : ['cold']);
-    },
-  );
+  it.each(without(Object.keys(cases), [...soakOnly, ...harmless, ...furtherCases]))('runs %s as without the tracer', async (name) => {
+    await expectSameOutput(node, sharedBundles(), name, isThorough || withWarmCache.includes(name) ? ['cold', 'warm'] : ['cold']);
+  });
 });
