@@ -1,5 +1,6 @@
 // The story of a run or of a time range: its headline, findings, critical path and messages.
 
+import type { PartState } from '../analysis/workload/partLabels.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.ts';
@@ -140,7 +141,7 @@ export interface Action {
   /** What the time went into: `waiting for timers in renderPage` */
   readonly cost: string;
   readonly source: SourceLocation | null;
-  readonly state: 'starting' | 'loading' | 'tracing' | 'running' | 'waiting';
+  readonly state: PartState;
 }
 
 /** The steps with the same action. `hue` and `select` are those of the longest one. */

@@ -33,5 +33,5 @@ export interface ShareRow {
   readonly isBusy: boolean;
   readonly thread: ThreadIndex;
   /** Its longest occurrence. */
-  readonly select: { readonly kind: 'slice' | 'wait' | 'span'; readonly index: number } | null;
+  readonly select: { readonly kind: 'slice' | 'wait' | 'event' | 'span'; readonly index: number } | null;
 }

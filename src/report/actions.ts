@@ -1,72 +1,50 @@
-// The words for what code did during a step of the program or of its critical path, or in a part of a sum.
+// The words for each kind of part of time, and for the steps of a program's top level.
 
+import { entryOf } from '../model/entryOf.ts';
 import { threadName } from '../analysis/threadNames.ts';
+import { type PartKind, type PartLabel, partStates } from '../analysis/workload/partLabels.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
-import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import type { ThreadIndex } from '../model/trace/indexes.ts';
+import { baseName, type SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Action } from '../protocol/runStory.ts';
 import { displayName } from '../text/displayName.ts';
 import { t, translatable, translateText } from '../text/translate.ts';
 
-/** `{0}` is the name of a function or thread, and `{1}` the reason of a back-off, or a busy thread or function. `short` and `cost` default to the name. */
+/** `{0}` is the name of a function or thread, and `{1}` the detail of a label. `short` and `cost` default to the name. */
 interface Wording {
-  readonly state: Action['state'];
   readonly label: string;
   readonly short?: string;
   readonly cost?: string;
 }
 
-export type ActionKind =
-  | 'start'
-  | 'load'
-  | 'module'
-  | 'tracer'
-  | 'run'
-  | 'wait'
-  | 'call'
-  | 'await'
-  | 'timer'
-  | 'timerOrCode'
-  | 'backOff'
-  | 'io'
-  | 'sleep'
-  | 'unknown'
-  | 'child'
-  | 'command'
-  | 'presumedCommand'
-  | 'blocked'
-  | 'ready'
-  | 'stopped'
-  | 'exit'
-  | 'unseen'
-  | 'message';
+const actionStates = { ...partStates, awaitedCall: 'waiting', await: 'waiting' } as const;
+
+export type ActionKind = keyof typeof actionStates;
 
 const wordings: Readonly<Record<ActionKind, Wording>> = {
-  start: { state: 'starting', label: translatable('{0} started up'), short: translatable('start {0}') },
-  load: { state: 'loading', label: translatable('imports and top-level code of {0}'), short: translatable('load {0}') },
-  module: { state: 'loading', label: translatable('loading {0}'), short: translatable('load {0}'), cost: translatable('loading {0}') },
+  start: { label: translatable('{0} started up'), short: translatable('start {0}') },
+  load: { label: translatable('imports and top-level code of {0}'), short: translatable('load {0}') },
+  module: { label: translatable('loading {0}'), short: translatable('load {0}'), cost: translatable('loading {0}') },
   tracer: {
-    state: 'tracing',
     label: translatable('work of the tracer itself'),
     short: translatable('tracer'),
+    cost: translatable('work of the tracer itself'),
   },
-  run: { state: 'running', label: translatable('{0} ran'), cost: translatable('running {0}') },
+  run: { label: translatable('{0} ran'), cost: translatable('running {0}') },
   wait: {
-    state: 'waiting',
     label: translatable('{0} waited'),
     short: translatable('waiting in {0}'),
     cost: translatable('waiting in {0}'),
   },
-  call: { state: 'waiting', label: translatable('The program awaited {0}') },
-  await: { state: 'waiting', label: translatable('The program waited') },
+  awaitedCall: { label: translatable('The program awaited {0}') },
+  await: { label: translatable('The program waited') },
   timer: {
-    state: 'waiting',
     label: translatable('{0} waited for a timer'),
     short: translatable('timer in {0}'),
     cost: translatable('waiting for timers in {0}'),
   },
   timerOrCode: {
-    state: 'waiting',
     label: translatable('{1} ran while {0} waited for a repeating timer'),
     short: translatable('{1}, or timer in {0}'),
     cost: translatable(
@@ -74,82 +52,92 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     ),
   },
   backOff: {
-    state: 'waiting',
     label: translatable('{0} backed off after {1}'),
     short: translatable('back-off in {0}'),
     cost: translatable('backing off in {0} after {1}'),
   },
   io: {
-    state: 'waiting',
     label: translatable('{0} waited for I/O'),
     short: translatable('I/O in {0}'),
     cost: translatable('waiting for I/O in {0}'),
   },
-  sleep: { state: 'waiting', label: translatable('{0} was blocked in Atomics.wait'), cost: translatable('Atomics.wait in {0}') },
+  sleep: { label: translatable('{0} was blocked in Atomics.wait'), cost: translatable('Atomics.wait in {0}') },
   unknown: {
-    state: 'waiting',
     label: translatable('{0} waited for an unknown cause'),
     short: translatable('waiting in {0}'),
     cost: translatable('waiting in {0}'),
   },
   child: {
-    state: 'waiting',
     label: translatable('{0} waited for a child process'),
     short: translatable('child process of {0}'),
     cost: translatable('waiting for child processes in {0}'),
   },
-  command: { state: 'waiting', label: translatable('wait for {0}'), cost: translatable('waiting for {0}') },
-  presumedCommand: { state: 'waiting', label: translatable('wait, probably for {0}'), cost: translatable('waiting, probably for {0}') },
+  command: { label: translatable('{0} waited for {1}'), short: '{1}', cost: translatable('waiting for {1} in {0}') },
+  presumedCommand: { label: translatable('{0} waited, probably for {1}'), short: '{1}', cost: translatable('waiting in {0}, probably for {1}') },
+  call: { label: translatable('{0} waited for {1}'), short: '{1}', cost: translatable('waiting for {1} in {0}') },
+  file: { label: translatable('{0} waited for the file system'), short: translatable('files in {0}'), cost: translatable('waiting for the file system in {0}') },
+  dns: { label: translatable('{0} waited for a DNS lookup'), short: translatable('DNS in {0}'), cost: translatable('waiting for DNS lookups in {0}') },
+  crypto: { label: translatable('{0} waited for node:crypto'), short: translatable('crypto in {0}'), cost: translatable('waiting for node:crypto in {0}') },
+  threadPool: {
+    label: translatable('{0} waited mostly in the queue of the libuv thread pool'),
+    short: translatable('thread pool in {0}'),
+    cost: translatable('waiting in {0}, mostly in the queue of the libuv thread pool'),
+  },
+  queue: { label: translatable('time in the queue {1}'), short: translatable('queue {1}'), cost: translatable('waiting in the queue {1}') },
+  retry: { label: translatable('back-off before a retry in {1}'), short: translatable('retry in {1}'), cost: translatable('backing off before a retry in {1}') },
+  activity: { label: '{1}', short: '{1}', cost: '{1}' },
+  package: { label: translatable('{0} ran the package {1}'), short: '{1}', cost: translatable('running the package {1} in {0}') },
+  blockingCall: { label: translatable('{0} was blocked in {1}'), short: '{1}', cost: translatable('{1} in {0}') },
   blocked: {
-    state: 'waiting',
     label: translatable('{1} was busy with {0}'),
     short: translatable('delay caused by {0}'),
     cost: translatable('waiting for {1}, which was busy with {0}'),
   },
-  ready: { state: 'waiting', label: translatable('{0} waited for its turn'), cost: translatable('waiting in {0}') },
+  ready: { label: translatable('{0} waited for its turn'), cost: translatable('waiting in {0}') },
   stopped: {
-    state: 'waiting',
     label: translatable('the process of {0} was stopped'),
     short: translatable('stopped'),
     cost: translatable('a suspension (Ctrl+Z or SIGSTOP) of the process with {0}'),
   },
-  exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },
+  exit: { label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },
   unseen: {
-    state: 'waiting',
     label: translatable('code and waits without records'),
     short: translatable('no records'),
     cost: translatable('code and waits without records'),
   },
   message: {
-    state: 'waiting',
     label: translatable('delivery of messages to {0}'),
     cost: translatable('delivering messages to {0}'),
     short: translatable('message to {0}'),
   },
 };
 
-export type ActionOf = (kind: ActionKind, name: string, source: SourceLocation | null, reason?: string) => Action;
+export type ActionOf = (kind: ActionKind, name: string, source: SourceLocation | null, detail?: string) => Action;
 
 /** The function words each action once, because a run can repeat it millions of times. */
 export function createActions(): ActionOf {
   const known = new Map<string, Action>();
-  return (kind, name, source, reason = '') => {
-    const id = `${kind} ${name} ${source?.file}:${source?.line}${reason}`;
-    let action = known.get(id);
-    if (action === undefined) {
-      const { state, label, short = '{0}', cost = '{0}' } = wordings[kind];
+  return (kind, name, source, detail = '') => {
+    const id = `${kind} ${name} ${source?.file}:${source?.line}${detail}`;
+    return entryOf(known, id, () => {
+      const { label, short = '{0}', cost = '{0}' } = wordings[kind];
       const shown = displayName(name);
-      action = { id, label: t(label, shown, reason), shortLabel: t(short, shown, reason), cost: t(cost, shown, reason), source, state };
-      known.set(id, action);
-    }
-    return action;
+      const state = actionStates[kind];
+      return { id, label: t(label, shown, detail), shortLabel: t(short, shown, detail), cost: t(cost, shown, detail), source, state };
+    });
   };
 }
 
-export function actionOfPart(trace: Trace, { kind, name, location, reason, longest }: TimePart): Action {
-  const thread = threadName(trace, longest.thread);
-  const isCode = kind === 'run' || kind === 'blocked';
-  const unnamed = isCode ? t('code at an unknown line') : thread;
-  const backOff = reason === undefined ? '' : translateText(reason);
-  return createActions()(kind, name || unnamed, location, kind === 'blocked' ? thread : backOff);
+export function actionOfPart(trace: Trace, part: TimePart): Action {
+  // An anonymous callback is named after its thread, which would be untrue for the sum of several threads.
+  const name = part.hasManyThreads && part.location !== null ? part.name || baseName(part.location.file) : part.name;
+  const detail = part.hasOtherDetails ? t('{0} and others', part.detail) : part.detail;
+  return actionOfLabel(trace, { ...part, name, detail }, part.longest.thread);
+}
+
+const codeKinds: ReadonlySet<PartKind> = new Set(['run', 'package', 'blocked']);
+
+export function actionOfLabel(trace: Trace, { kind, name, location, detail, reason }: PartLabel, thread: ThreadIndex): Action {
+  const unnamed = location === null && codeKinds.has(kind) ? t('code at an unknown line') : threadName(trace, thread);
+  return createActions()(kind, name || unnamed, location, reason === undefined ? detail : translateText(reason));
 }

@@ -1,6 +1,8 @@
 // Says that a run has lacked CPUs, and why.
 
-import { type CpuShortage, cpuShortageOf } from '../analysis/account/cpuShortage.ts';
+import { timeByState } from '../analysis/account/threadStates.ts';
+import { threadName } from '../analysis/threadNames.ts';
+import { cpuShortageOf } from '../analysis/account/cpuShortage.ts';
 import { sumOfTimes, type Timed } from '../model/trace/offCpu.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
@@ -9,18 +11,27 @@ import { t } from '../text/translate.ts';
 /** Less does not explain the duration of a run. Starting a few threads at once takes less than the time. */
 const [minShare, minNs] = [1 / 3, 500e6];
 
-/** Continues the duration of a run. Null unless much of its critical path has waited for a CPU. */
-export function describeCpuShortage(
-  trace: Trace,
-  path: readonly Timed[],
-): { readonly text: string; readonly cause: CpuShortage['cause'] } | null {
-  const { ns, cpuWaitNs = 0 } = sumOfTimes(path);
+/** Continues the duration of a run. Null unless much of its critical path has waited for a CPU, and the program itself has caused that. */
+export function describeOwnShortage(trace: Trace, parts: readonly Timed[]): string | null {
+  const { ns, cpuWaitNs = 0 } = sumOfTimes(parts);
   if (!isShortOfCpus(cpuWaitNs, ns)) return null;
-  const text = t('of which {0} went into waiting for a CPU: {1}', formatDuration(cpuWaitNs), describeCauseOfShortage(trace));
-  return { text, cause: cpuShortageOf(trace).cause };
+  const { cause } = cpuShortageOf(trace);
+  if (cause !== 'threads' && cause !== 'quota') return null;
+  return t('of which {0} went into waiting for a CPU: {1}', formatDuration(cpuWaitNs), describeCauseOfShortage(trace));
 }
 
-export function isShortOfCpus(cpuWaitNs: number, ns: number): boolean {
+/** A note on the JavaScript thread that waited longest for a CPU. Undefined if that was short, or if `headline` has its cause. */
+export function describeCpuWait(trace: Trace, headline: string): string | undefined {
+  // An endless loop would not end on an idle machine either.
+  if (trace.header.endlessStalls?.length) return undefined;
+  const waits = trace.threads.map((_, thread) => timeByState(trace, thread, 0, Infinity).cpuWait);
+  const ns = waits.reduce((most, each) => Math.max(most, each), 0);
+  const cause = isShortOfCpus(ns, trace.header.durationNs) ? describeCauseOfShortage(trace) : undefined;
+  if (cause === undefined || headline.includes(cause)) return undefined;
+  return t('{0} waited {1} for a CPU: {2}.', threadName(trace, waits.indexOf(ns)), formatDuration(ns), cause);
+}
+
+function isShortOfCpus(cpuWaitNs: number, ns: number): boolean {
   return cpuWaitNs >= Math.max(minNs, ns * minShare);
 }
 

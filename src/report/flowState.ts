@@ -1,9 +1,10 @@
 // Words what has failed or not ended in a flow.
 
+import { endOfActivity } from '../analysis/activities/endOfActivity.ts';
 import { exactNameOf } from '../analysis/activities/exactName.ts';
 import { hasFailed } from '../analysis/activities/taskActivities.ts';
 import { sendsOf } from '../analysis/attribution/handoffs.ts';
-import { endOfActivity, extentOfFlow } from '../analysis/flows/flows.ts';
+import { extentOfFlow } from '../analysis/flows/flows.ts';
 import type { FlowPart } from '../analysis/flows/flowTree.ts';
 import { awaitsRetry, isCutOff, isUnfinished, timeSince, whyNoHandler } from '../analysis/flows/openParts.ts';
 import { spanCode } from '../model/codes.ts';

@@ -1,6 +1,6 @@
 // Says in a sentence or two where the time of a flow went, and why a job or a handler has no known cause.
 
-import { exactNameOf } from '../analysis/activities/exactName.ts';
+import { costOfPart } from './mainPart.ts';
 import { activitiesOf } from '../analysis/activities/taskActivities.ts';
 import { causeOfActivity } from '../analysis/attribution/caused.ts';
 import type { Cause } from '../analysis/attribution/handoffs.ts';
@@ -20,28 +20,25 @@ import { t, translatable } from '../text/translate.ts';
 import { describeOthers } from './flowParts.ts';
 import { describeOpenPart } from './flowState.ts';
 
-/** There are none for a flow that consists of one request or test. */
 export function sentencesOnFlow(trace: Trace, parts: readonly FlowPart[]): readonly string[] {
   return [...describeFlowTime(trace, parts), describeMissingCause(trace, parts[0].item.index)].filter(Boolean);
 }
 
 export function describeFlowTime(trace: Trace, parts: readonly FlowPart[]): readonly string[] {
-  const { totalNs, waits, longest } = timeOfFlow(trace, parts);
-  const total = formatDuration(totalNs);
+  const { totalNs, waits, parts: timeParts } = timeOfFlow(trace, parts);
   const open = describeOpenPart(trace, parts);
-  const queuedNs = waits.reduce((sum, wait) => sum + lengthOf(wait), 0);
-  if (queuedNs > longest.ns) {
-    const spent = waits.some(({ after }) => after === 'failure')
-      ? t('This flow spent {0} of its {1} in queues and back-off.', formatDuration(queuedNs), total)
-      : t('This flow spent {0} of its {1} in queues.', formatDuration(queuedNs), total);
-    const longestWait = waits.reduce((most, wait) => (lengthOf(wait) > lengthOf(most) ? wait : most));
-    return [open || spent, describeLongestWait(trace, longestWait)];
-  }
-  if (open !== '') return [open];
-  const isWhole = longest.span === parts[0].item.index && longest.ns === totalNs;
-  return isWhole
-    ? []
-    : [t('This flow took {0}, of which {1} were in {2}.', total, formatDuration(longest.ns), exactNameOf(trace, longest.span))];
+  const largest = timeParts.at(0);
+  if (largest === undefined || largest.kind === 'unseen') return open === '' ? [] : [open];
+  const spent = t('This flow took {0}, of which {1} went into {2}.', formatDuration(totalNs), formatDuration(largest.ns), costOfPart(trace, largest));
+  const isQueued = largest.kind === 'queue' || largest.kind === 'retry';
+  const wait = isQueued ? waits.find(({ span }) => span === largest.longest.row?.index) : undefined;
+  return [open || spent, ...(wait === undefined ? [] : describeQueueing(trace, wait, open === ''))];
+}
+
+/** Says why a job has waited. `isNamed`: whether the sentence before has the length and the queue of the wait. */
+function describeQueueing(trace: Trace, wait: QueueWait, isNamed: boolean): readonly string[] {
+  const hasReason = wait.after === 'send' && (wait.waitsForOthers || wait.delayNs > 0 || describeOthers(trace, wait) !== null);
+  return isNamed && !hasReason ? [] : [describeLongestWait(trace, wait)];
 }
 
 function describeLongestWait(trace: Trace, wait: QueueWait): string {

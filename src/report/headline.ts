@@ -1,8 +1,6 @@
 // The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
-import { cpuShortageOf } from '../analysis/account/cpuShortage.ts';
 import { servesClients } from '../analysis/activities/servers.ts';
-import { withInputsOnPath } from '../analysis/calls/callInputs.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Occasion } from '../analysis/findings/rule.ts';
 import { handledStopOf } from '../analysis/handles/handledStop.ts';
@@ -11,7 +9,10 @@ import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
 import { threadOfLastRun } from '../analysis/path/criticalPath.ts';
 import { isIdleServer, isServer } from '../analysis/path/endsArbitrarily.ts';
-import { totalTime } from '../analysis/path/pathParts.ts';
+import { totalTime } from '../model/trace/offCpu.ts';
+import { isStartup } from '../analysis/workload/partLabels.ts';
+import type { RunTime } from '../analysis/workload/runTime.ts';
+import { describeMainPart } from './mainPart.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { verdictOf } from '../analysis/simulation.ts';
 import { ownRunLengthOf } from '../analysis/stopDelay.ts';
@@ -20,38 +21,31 @@ import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.
 import { isSimulated } from '../model/stored/machine.ts';
 import { sumOf } from '../model/sumOf.ts';
 import { runOf, threadOfEnding } from '../model/trace/runs.ts';
-import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
-import type { ActionTotal } from '../protocol/runStory.ts';
-import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
 import { describeProgress } from '../text/describeProgress.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
 import { countActivities, countOpen, countRequests, countServed, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
-import { describeCpuShortage } from './cpuShortage.ts';
+import { describeOwnShortage } from './cpuShortage.ts';
 import { endingOf } from './ending.ts';
 import { mayNeedInclude } from './extent.ts';
 import { describeEnd, uncaughtError } from './outcome.ts';
 import { describeSimulation } from './simulatedRun.ts';
 
-/** A smaller part of the run does not explain its duration. */
-const minShare = 0.1;
-const minWorkShare = 0.15;
 /** Fewer failed requests are not the main fact about a run. */
 const minFailedShare = 0.2;
 
-/** @param parts - of the critical path, the largest first */
-export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
-  const run = describeRun(trace, findings, parts);
-  const headline = typeof run === 'string' ? run : explainDuration(trace, run.lead, run.durationNs, parts, findings);
+export function headlineOf(trace: Trace, findings: readonly Finding[], time: RunTime): string {
+  const run = describeRun(trace, findings, time);
+  const headline = typeof run === 'string' ? run : explainDuration(trace, run, time);
   return mayNeedInclude(trace) ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
 }
 
 /** Whether the headline only says how long the run took, and why. */
-export function isAboutDuration(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): boolean {
-  return !mayNeedInclude(trace) && typeof describeRun(trace, findings, parts) !== 'string';
+export function isAboutDuration(trace: Trace, findings: readonly Finding[], time: RunTime): boolean {
+  return !mayNeedInclude(trace) && typeof describeRun(trace, findings, time) !== 'string';
 }
 
 /** What is left to say if nothing matters more. `lead` starts the headline. */
@@ -60,7 +54,7 @@ interface Duration {
   readonly durationNs: number;
 }
 
-function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string | Duration {
+function describeRun(trace: Trace, findings: readonly Finding[], time: RunTime): string | Duration {
   const { excerpt, ended, trigger } = trace.header;
   if (trace.header.imported !== undefined) return describeMessages(trace) ?? t('Imported from {0}', trace.header.imported.file);
   const verdict = verdictOf(trace);
@@ -82,11 +76,11 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
   const requests = wasInterrupted(trace) || isServer(trace) ? describeRequests(trace) : describeFailedRequests(trace, minFailedShare);
-  const shortage = describeCpuShortage(trace, parts);
+  const shortage = describeOwnShortage(trace, time.parts);
   // A wrong result matters more than where the time went. A busy machine is no fact about the program, but too many threads are.
   return (
     headlineFor('result', trace, findings.filter(needsAction)) ??
-    (shortage?.cause === 'threads' || shortage?.cause === 'quota' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
+    (shortage === null ? describeMessages(trace) : `${duration}, ${shortage}`) ??
     requests ??
     (handledStopOf(trace) === null ? { lead: duration, durationNs } : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
   );
@@ -125,6 +119,17 @@ export function gotStuck({ header }: Trace, findings: readonly Finding[]): boole
   return header.ended?.code === unsettledExitCode && findings.some((finding) => ruleOf(finding).causes === 'hang');
 }
 
+/** Whether a finding says why the run has crashed or hung. It then comes before any word on where the time went. */
+export function hasCauseOfEnding(trace: Trace, findings: readonly Finding[]): boolean {
+  const hasHeadline = headlineFor('abort', trace, findings) !== null || headlineFor('hang', trace, findings) !== null;
+  return hasHeadline || hasCrashed(trace, findings) || gotStuck(trace, findings);
+}
+
+function hasCrashed(trace: Trace, findings: readonly Finding[]): boolean {
+  const isFatal = findings.some((finding) => finding.severity === 'error' && ruleOf(finding).causes === 'error');
+  return isFatal && endingOf(trace.header.ended) === 'failed' && uncaughtError(trace) !== null;
+}
+
 function describeFailure(trace: Trace, findings: readonly Finding[]): string | null {
   const { ended, excerpt } = trace.header;
   const durationNs = timeUntilEnding(trace);
@@ -135,9 +140,8 @@ function describeFailure(trace: Trace, findings: readonly Finding[]): string | n
   }
   const abort = headlineFor('abort', trace, findings);
   if (abort !== null) return abort;
-  const isFatal = findings.some((finding) => finding.severity === 'error' && ruleOf(finding).causes === 'error');
   // The finding below the headline has the error.
-  if (isFatal && endingOf(ended) === 'failed' && uncaughtError(trace) !== null) return t('Failed after {0}', formatDuration(durationNs));
+  if (hasCrashed(trace, findings)) return t('Failed after {0}', formatDuration(durationNs));
   const hang = headlineFor('hang', trace, findings);
   if (hang !== null) return hang;
   if (gotStuck(trace, findings)) return t('Got stuck at an await, and exited after {0}', formatDuration(durationNs));
@@ -215,49 +219,14 @@ function wasInterrupted(trace: Trace): boolean {
   return isDetached(header.ended);
 }
 
-/** Null if there is no finding, or if the program has caused its own wait for a CPU. */
-function findingsBeforeBusyMachine(trace: Trace, lead: string, findings: readonly Finding[]): string | null {
-  if (findings.length === 0) return null;
-  const { cause } = cpuShortageOf(trace);
-  if (cause === 'threads' || cause === 'quota') return null;
-  return t('{0}, with {1}', lead, translateCount(findings.length, 'finding', 'findings'));
-}
-
-function explainDuration(
-  trace: Trace,
-  lead: string,
-  durationNs: number,
-  parts: readonly ActionTotal[],
-  findings: readonly Finding[],
-): string {
-  const shortage = describeCpuShortage(trace, parts);
-  if (shortage !== null) return findingsBeforeBusyMachine(trace, lead, findings) ?? `${lead}, ${shortage.text}`;
-  const isStartup = ({ action }: ActionTotal): boolean => action.state !== 'running' && action.state !== 'waiting';
+function explainDuration(trace: Trace, { lead, durationNs }: Duration, time: RunTime): string {
+  const main = describeMainPart(trace, time, durationNs);
+  if (main !== null) return `${lead}, ${main}`;
+  const { parts } = time;
   const startupNs = totalTime(parts.filter(isStartup));
-  const largest = parts.find((part) => !isStartup(part));
-  const hasLackedCpu = largest !== undefined && isMostlyOffCpu({ ns: largest.ns, cpuWaitNs: largest.cpuWaitNs ?? 0 });
-  const ofFindings = hasLackedCpu ? findingsBeforeBusyMachine(trace, lead, findings) : null;
-  if (ofFindings !== null) return ofFindings;
-  // Startup is the same in each run, and recording makes it longer. It is the answer only if the program did little else.
-  const workNs = durationNs - startupNs;
-  const hasWorked = workNs >= durationNs * minWorkShare;
-  if (hasWorked && largest !== undefined && largest.ns >= workNs * minShare)
-    return t(
-      '{0}, of which {1} went into {2}',
-      lead,
-      formatDuration(largest.ns),
-      withOffCpu(withInputsOnPath(trace, costOf(largest, parts), largest.action.source), largest),
-    );
-  const tracerNs = totalTime(parts.filter(({ action }) => action.state === 'tracing'));
-  if (!hasWorked && 2 * tracerNs > startupNs) return t('{0}, of which {1} was work of the tracer itself', lead, formatDuration(tracerNs));
-  if (!hasWorked) return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs - tracerNs));
+  const tracerNs = totalTime(parts.filter(({ kind }) => kind === 'tracer'));
+  const isMostlyStartup = 2 * startupNs > durationNs;
+  if (isMostlyStartup && 2 * tracerNs > startupNs) return t('{0}, of which {1} was work of the tracer itself', lead, formatDuration(tracerNs));
+  if (isMostlyStartup) return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs - tracerNs));
   return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short parts', lead);
-}
-
-/** Adds the line if the function spent time in the same way elsewhere. */
-function costOf(part: ActionTotal, parts: readonly ActionTotal[]): string {
-  const { action } = part;
-  const cost = action.state === 'running' && isMostlyOffCpu(part) ? t('the code of {0}', action.shortLabel) : action.cost;
-  const isAmbiguous = parts.some((part) => part.action.id !== action.id && part.action.cost === action.cost);
-  return isAmbiguous && action.source !== null ? `${cost} (${shortLocation(action.source)})` : cost;
 }

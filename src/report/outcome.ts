@@ -2,30 +2,21 @@
 
 import { eventsOfKind } from '../analysis/eventsOfKind.ts';
 import type { HandledStop } from '../analysis/handles/handledStop.ts';
-import { minPartOfRun } from '../analysis/path/mayExplainRun.ts';
-import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import { endingsOfRuns, type RunEnding, runOf, startOfTriggeredRun, threadOfEnding } from '../model/trace/runs.ts';
-import { baseName, shortLocation } from '../model/trace/sourceLocation.ts';
+import { baseName } from '../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { codeOf, markKinds } from '../model/vocabulary.ts';
-import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
 import { describeTrigger } from '../text/describeTrigger.ts';
 import { formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { describeStatus, endingOf } from './ending.ts';
 import { describeSimulatedEnd } from './simulatedRun.ts';
 
-/** `path`: the critical path, empty if unknown. `nameOf`: what to call its longest part. `shortage`: see `describeCpuShortage`. */
-export function describeOutcome(
-  header: TraceHeader,
-  path: readonly PathPart[],
-  stop: HandledStop | null = null,
-  nameOf: (part: PathPart) => string = ({ name }) => name,
-  shortage?: string,
-): string {
+/** `mainPart`: the clause on where the time went, if there is one. */
+export function describeOutcome(header: TraceHeader, stop: HandledStop | null = null, mainPart: string | null = null): string {
   const { ended, durationNs, trigger, excerpt } = header;
   const runs = endingsOfRuns(header);
   if (ended === null && trigger !== undefined) {
@@ -43,21 +34,7 @@ export function describeOutcome(
     const handled = `stopped by ${stop.signal}, which it handled ${formatDuration(durationNs - stop.atNs)} before its end`;
     return `${describeExit(ended)} after ${formatDuration(durationNs)}: ${handled}.`;
   }
-  if (shortage !== undefined) return `${describeExit(ended)} after ${formatDuration(durationNs)}, ${shortage}.`;
-  const part = longestParts(path).at(0);
-  // A part without a location is in Node.js or a library, and says little about the program.
-  const isUseful = part !== undefined && (part.location !== null || isNewsWithoutPlace(part)) && part.ns >= durationNs * minPartOfRun;
-  // A wait that was over does not say why the program still ran when it was killed.
-  const last = path.findLast(({ what }) => what === 'waited');
-  const wasOver = part?.what === 'waited' && (last?.name !== part.name || last.location?.line !== part.location?.line);
-  const where =
-    isUseful && !(ended?.signal && wasOver) ? `, of which ${withOffCpu(describePart({ ...part, name: nameOf(part) }), part)}` : '';
-  return `${describeExit(ended)} after ${formatDuration(durationNs)}${where}.`;
-}
-
-/** Every short run is mostly startup, which is no news. */
-function isNewsWithoutPlace({ what, ns, beside }: PathPart): boolean {
-  return beside !== undefined || what === 'stopped' || ((what === 'loaded' || what === 'tracer') && ns >= 1e9);
+  return `${describeExit(ended)} after ${formatDuration(durationNs)}${mainPart === null ? '' : `, ${mainPart}`}.`;
 }
 
 const maxListedRuns = 5;
@@ -114,31 +91,4 @@ export function uncaughtError(trace: Trace): string | null {
     if (last < 0 || events.timeNs.at(event) >= events.timeNs.at(last)) last = event;
   }
   return last < 0 ? null : strings[events.name[last]];
-}
-
-function describePart(part: PathPart): string {
-  const { what, name, location, ns, detail, beside } = part;
-  const subject = location === null ? name : `${name} (${shortLocation(location)})`;
-  const duration = formatDuration(ns);
-  if (beside !== undefined)
-    return `${duration} went into running ${beside} or waiting for a repeating timer${location === null ? '' : ` in ${subject}`}. The timer might just be polling shared memory, so it is unknown which of them decided`;
-  const because = detail === undefined ? '' : `, ${detail}`;
-  switch (what) {
-    case 'ran':
-      return `${subject} ${isMostlyOffCpu(part) ? 'took' : 'ran for'} ${duration}`;
-    case 'waited':
-      return detail === undefined ? `${subject} waited for ${duration}` : `${subject} waited ${duration} ${detail}`;
-    case 'ready':
-      return `${subject} was ready for ${duration}, but was not resumed${because}`;
-    case 'started':
-      return `starting ${subject} took ${duration}`;
-    case 'message':
-      return `the message ${subject} took ${duration}${because}`;
-    case 'loaded':
-      return `loading ${subject} took ${duration}`;
-    case 'stopped':
-      return `the process of ${subject} was stopped for ${duration}`;
-    case 'tracer':
-      return `the tracer took ${duration} for ${subject}`;
-  }
 }

@@ -19,7 +19,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import { spanKinds } from '../model/vocabulary.ts';
 import type { ShareRow, ShareTable, Workload } from '../protocol/workload.ts';
 import { countOfKinds } from '../text/countOfKind.ts';
-import { withOffCpu } from '../text/describeOffCpu.ts';
+import { costOfPart, labelOfPart } from './mainPart.ts';
 import { formatCount, formatDuration, formatPercent } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { actionOfPart } from './actions.ts';
@@ -57,12 +57,10 @@ function describeServer(trace: Trace, requests: RequestTime): Workload {
   const range = rangeOfSpans(trace, requests.spans);
   const loads = loadsOfServer(trace, requests.spans, range);
   const [largest] = requests.parts;
-  const { cost, source } = actionOfPart(trace, largest);
-  const place = source === null ? cost : `${cost} (${shortLocation(source)})`;
   const counted = countSummed(trace, requests.spans);
   const share = formatPercent(largest.ns / requests.ns);
   const summary = [
-    t('{0} of the total time of {1} went into {2}.', share, counted, withOffCpu(place, largest)),
+    t('{0} of the total time of {1} went into {2}.', share, counted, costOfPart(trace, largest)),
     t('Meanwhile, {0} was busy {1} of the time.', threadName(trace, loads[0].thread), formatPercent(busyShare(loads[0]))),
     // The first sentence may have named that code already.
     ...(isOfSameCode(largest, loads[0]) ? [] : describeMainCode(trace, loads[0])),
@@ -88,8 +86,8 @@ function describeMainCode(trace: Trace, load: ThreadLoad): readonly string[] {
   return [t('It was mostly running {0}.', source === null ? shortLabel : `${shortLabel} (${shortLocation(source)})`)];
 }
 
-function isOfSameCode({ kind, name }: TimePart, { mainCode }: ThreadLoad): boolean {
-  return (kind === 'run' || kind === 'blocked') && name === mainCode?.name;
+function isOfSameCode({ kind, name, id }: TimePart, { mainCode }: ThreadLoad): boolean {
+  return id === mainCode?.id || (kind === 'blocked' && (name === mainCode?.name || name === mainCode?.detail));
 }
 
 /** Under load, slow requests are more likely to be recorded than fast ones. */
@@ -118,10 +116,10 @@ function requestTable(trace: Trace, { parts, ns }: RequestTime, counted: string)
 }
 
 function rowOfPart(trace: Trace, part: TimePart, totalNs: number): ShareRow {
-  const { label, source, state } = actionOfPart(trace, part);
+  const { source, state } = actionOfPart(trace, part);
   const { thread, row } = part.longest;
   const times = { ns: Math.round(part.ns), share: part.ns / totalNs };
-  return { label: withOffCpu(label, part), place: source, ...times, isBusy: state === 'running', thread, select: row };
+  return { label: labelOfPart(trace, part), place: source, ...times, isBusy: state === 'running', thread, select: row };
 }
 
 /** The busiest first. Each thread counts only while it has lived. */

@@ -9,7 +9,7 @@ import { hasMixedOutcomes, outcomeOfAttempt } from '../attribution/attempts.ts';
 import { activitiesCausedBy, causeOfActivity, otelSpansBelow } from '../attribution/caused.ts';
 import { type Cause, sendsOfActivity } from '../attribution/handoffs.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { seenUntil } from '../traceEnd.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
 import { awaitsRetry, isCutOff, isUnfinished, whyNoHandler } from './openParts.ts';
 
 export interface FlowExtent {
@@ -54,12 +54,6 @@ export function firstOfFlow(trace: Trace, span: SpanIndex): SpanIndex {
   const first = known.get(at) ?? at;
   for (const each of passed) known.set(each, first);
   return first;
-}
-
-/** An activity that is still open lasts for as long as its thread was seen. */
-export function endOfActivity(trace: Trace, span: SpanIndex): Nanoseconds {
-  const { startNs, endNs, thread } = trace.spans;
-  return Math.max(startNs.at(span), endNs.at(span) || seenUntil(trace, thread[span]));
 }
 
 export function durationOfFlow(trace: Trace, span: SpanIndex): Nanoseconds {

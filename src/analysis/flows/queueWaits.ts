@@ -11,7 +11,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { causesOfActivity, previousAttemptOf, queuedSinceNs } from '../attribution/handoffs.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { endOfActivity } from './flows.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
 
 export interface QueueWait extends TimeRange {
   /** The job or handler that started at its end. */

@@ -2,6 +2,7 @@
 
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SliceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -10,7 +11,7 @@ import { sleeperIn } from '../account/atomicsTime.ts';
 import { remoteOwnerAt } from '../attribution/remoteOwners.ts';
 import { blockOf, nextInBlock, pointOfThread } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { blockingFunction } from '../stalls/blockingFunction.ts';
+import { type Blocker, blockingFunction } from '../stalls/blockingFunction.ts';
 import { busiestFunctionIn } from '../time/computedFunctions.ts';
 import { type LongCallback, longCallbackIn } from '../time/longCallbacks.ts';
 
@@ -90,24 +91,35 @@ export function activityOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanosec
   return remoteOwnerAt(trace, trace.slices.task[slice], (fromNs + toNs) / 2)?.span ?? -1;
 }
 
-/** Synchronous functions have no slices, so they are named only if samples, a stall or a long callback cover the time. */
-export function codeOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanoseconds, toNs: Nanoseconds): BusyCode {
+function codeOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanoseconds, toNs: Nanoseconds): BusyCode {
   const { slices, tasks, strings } = trace;
-  const [task, thread] = [namingTaskOf(trace, slices.task[slice]), tasks.thread[slices.task[slice]]];
-  const sampled = busiestFunctionIn(trace, thread, fromNs, toNs);
-  const inner =
-    (sampled !== null && sampled.owner !== 'engine' && 2 * sampled.ns > toNs - fromNs ? sampled : undefined) ??
-    blockingFunction(trace, thread, fromNs, toNs) ??
-    blockingFunction(trace, thread, slices.startNs.at(slice), slices.endNs.at(slice)) ??
-    longCallbackIn(trace, thread, fromNs, toNs);
+  const task = namingTaskOf(trace, slices.task[slice]);
+  const inner = synchronousCodeIn(trace, tasks.thread[task], { fromNs, toNs }, slice);
   return {
     name: inner?.name ?? (tasks.source[task] === 0 ? '' : strings[tasks.name[task]]),
     location: inner?.location ?? sourceLocation(trace, tasks.source[task]),
   };
 }
 
+/**
+ * The synchronous function or the package that has kept a thread busy. They have no slices, so they are known only if samples, a stall or a
+ * long callback cover the time.
+ * @param slice - the one that ran; −1 if unknown
+ */
+export function synchronousCodeIn(trace: Trace, thread: ThreadIndex, { fromNs, toNs }: TimeRange, slice: SliceIndex): Blocker | undefined {
+  const { startNs, endNs } = trace.slices;
+  const sampled = busiestFunctionIn(trace, thread, fromNs, toNs);
+  if (sampled !== null && sampled.owner !== 'engine' && 2 * sampled.ns > toNs - fromNs) return sampled;
+  return (
+    blockingFunction(trace, thread, fromNs, toNs) ??
+    (slice < 0 ? undefined : blockingFunction(trace, thread, startNs.at(slice), endNs.at(slice))) ??
+    longCallbackIn(trace, thread, fromNs, toNs) ??
+    sleepingCode(trace, thread, fromNs, toNs)
+  );
+}
+
 /** The function whose call of `Atomics.wait` has taken most of a time, with the line of that call. */
-export function sleepingCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): LongCallback | undefined {
+function sleepingCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): LongCallback | undefined {
   const { waits, tasks, strings } = trace;
   const wait = sleeperIn(trace, thread, fromNs, toNs);
   return wait < 0 ? undefined : { name: strings[tasks.name[waits.task[wait]]], location: sourceLocation(trace, waits.source[wait]) };

@@ -1,25 +1,14 @@
-// Names the code behind a step of the critical path. The timeline and `check` both sum up by these names.
+// Names the code that another thread ran while a step waited for a repeating timer.
 
 import { taskCode } from '../../model/codes.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { busyTime } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { blockingFunction } from '../stalls/blockingFunction.ts';
 import { threadName } from '../threadNames.ts';
-import { longCallbackIn } from '../time/longCallbacks.ts';
-import { busiestCode, sleepingCode } from './busyCode.ts';
+import { busiestCode } from './busyCode.ts';
 import type { PathStep } from './pathSteps.ts';
 import { isTick } from './periodicWork.ts';
-
-/** The synchronous function or the package that has kept the thread of a step busy. They have no tasks, so the step has another name. */
-export function synchronousCodeOf(trace: Trace, { thread, startNs, endNs }: PathStep): ReturnType<typeof blockingFunction> {
-  return (
-    blockingFunction(trace, thread, startNs, endNs) ??
-    longCallbackIn(trace, thread, startNs, endNs) ??
-    sleepingCode(trace, thread, startNs, endNs)
-  );
-}
 
 /**
  * A repeating timer may set the pace, or poll shared memory until another thread is done. Reads and writes have no records, so both look

@@ -14,7 +14,8 @@ import type { PathStep } from './pathSteps.ts';
 export function commandOfStep(trace: Trace, { what, row, chain, startNs, endNs }: PathStep): Pick<ServiceWait, 'name' | 'basis'> | null {
   if (trace.commands === undefined || what !== 'waited' || row?.kind !== 'wait' || chain === null) return null;
   const kind = taskKinds[trace.tasks.kind[trace.waits.task[row.index]]];
-  if (kind !== 'io' && row.index !== chain.wait) return null;
+  if (row.index === chain.wait) return serviceWaitOf(trace, chain.wait);
+  if (kind !== 'io') return null;
   const [own, middleNs] = [callsOf(trace).byWait.get(chain.wait) ?? [], (startNs + endNs) / 2];
   const running = own[countBefore(own.length, (at) => sentAt(trace, own[at]) <= middleNs) - 1];
   const service = serviceWaitOf(trace, chain.wait);

@@ -42,11 +42,11 @@ const maxOpenWaits = 64;
  * In order of time. Each step starts where the previous one ends, except at a pause in a debugger. The start is missing if the path has
  * more than about `maxBlocks` blocks, or four times as many steps. O(slices + events) once per trace, then O(steps × log slices).
  */
-export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks = 200_000): StepList {
+export function criticalPath(trace: Trace, end: PathEnd = { kind: 'run' }, maxBlocks?: number): StepList {
   return withoutPauses(searchCriticalPath(trace, end, maxBlocks));
 }
 
-export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks: number): Pausable<StepList> {
+export function* searchCriticalPath(trace: Trace, end: PathEnd, maxBlocks = 200_000): Pausable<StepList> {
   const { fromNs, toNs, last, open } = boundsOf(trace, end);
   const search = new PathSearch(trace, fromNs, toNs, maxBlocks);
   if (last !== null) yield* search.search(last, open);

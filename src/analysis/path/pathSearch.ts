@@ -25,6 +25,7 @@ import {
   blockOf,
   blocksOf,
   busyTime,
+  endOfBlock,
   maxBreakNs,
   nextInBlock,
   type Point,
@@ -37,6 +38,7 @@ import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { lastHoldBefore } from '../time/heldTime.ts';
 import { timeByCode } from './busyCode.ts';
+import { isOnlyComputing } from './busyThread.ts';
 import { type Dependency, dependenciesOf } from './dependencies.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
@@ -80,6 +82,7 @@ export class PathSearch {
   #sender: Dependency | undefined;
   #isAhead = false;
   #cost = 0;
+  #hasTriedSkip = false;
   /** The earliest steps, which are not in the list yet. */
   #bin: StepBin | null = null;
 
@@ -106,6 +109,7 @@ export class PathSearch {
       const isQuick = this.#cost < quickBlocks;
       point = this.#stepToSender(point.block) ?? this.#stepToDependency(point.block);
       if (isQuick) this.steps.quickLength = this.steps.length;
+      else if (point !== null && !this.#hasTriedSkip) point = this.#skipComputing(point);
       if (this.#cost < pausedAtCost + costBetweenPauses) continue;
       pausedAtCost = this.#cost;
       yield;
@@ -116,6 +120,22 @@ export class PathSearch {
 
   #mayContinue(): boolean {
     return this.#nowNs > this.#fromNs && this.#cost < this.#maxBlocks && this.steps.length < this.#maxSteps;
+  }
+
+  /** If the thread has done nothing but compute since its first block, adds that code by function, and returns the end of that block. */
+  #skipComputing(point: Point): Point | null {
+    this.#hasTriedSkip = true;
+    const trace = this.#trace;
+    const thread = threadOfSlice(trace, point.block);
+    const first = blocksOf(trace)[thread][0];
+    const fromNs = Math.max(this.#fromNs, trace.slices.endNs.at(first));
+    if (point.block === first || !isOnlyComputing(trace, thread, { fromNs, toNs: this.#nowNs })) return point;
+
+    const addBreak = (sinceNs: Nanoseconds): void => this.#add('waited', { name: threadName(trace, thread), source: 0 }, thread, null, sinceNs);
+    this.#addCode(point.block, trace.slices.startNs.at(point.block));
+    this.#addCodeAhead(point.block, fromNs, addBreak);
+    addBreak(fromNs);
+    return endOfBlock(trace, first);
   }
 
   /** Synchronous calls, such as `spawnSync`, receive in the middle of a block what was sent after its start. */

@@ -2,14 +2,12 @@
 
 import { functionCodes } from '../../model/codes.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import type { OffCpu } from '../../model/trace/offCpu.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { namesPause } from '../../model/words.ts';
-import { offCpuParts, timeByState } from '../account/threadStates.ts';
 import { threadName } from '../threadNames.ts';
 import { namingTaskOf } from './busyCode.ts';
 import { waiterOf } from './waiters.ts';
@@ -49,11 +47,6 @@ export interface WaitChain {
 export interface StepLabel {
   readonly name: string;
   readonly source: SourceIndex;
-}
-
-/** A wait is no time of its thread, which may do anything meanwhile. */
-export function offCpuOfStep(trace: Trace, { what, thread, startNs, endNs }: PathStep): OffCpu {
-  return what === 'waited' ? {} : offCpuParts(timeByState(trace, thread, startNs, endNs));
 }
 
 /** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */

@@ -6,7 +6,6 @@ import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLoc
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { threadOfLastRun } from './criticalPath.ts';
-import { longestParts, type PathPart } from './pathParts.ts';
 import { waiterOf } from './waiters.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from './whatIf.ts';
 
@@ -32,11 +31,11 @@ export function predictLine(trace: Trace, line: Omit<SourceLocation, 'column'>):
   return place === null || savedNs === null ? null : { place, waits: count, savedNs: Math.round(savedNs) };
 }
 
-/** For the lines at which the run's critical path waited longest. Empty for a large trace. */
-export function predictLongestWaits(trace: Trace, path: readonly PathPart[]): readonly Prediction[] {
+/** Empty for a large trace. @param waits - the parts of the run's critical path that are waits, the longest first */
+export function predictLongestWaits(trace: Trace, waits: readonly { location: SourceLocation | null; ns: Nanoseconds }[]): readonly Prediction[] {
   if (!canPredictQuickly(trace)) return [];
   const minNs = runLengthOf(trace, threadOfLastRun(trace)) * minPartOfRun;
-  const long = longestParts(path).filter(({ what, ns }) => what === 'waited' && ns >= minNs);
+  const long = waits.filter(({ ns }) => ns >= minNs);
   const lines = new Map(long.flatMap(({ location }) => (location === null ? [] : [[`${location.file}:${location.line}`, location]])));
   return [...lines.values()].slice(0, maxLines).flatMap((line) => predictLine(trace, line) ?? []);
 }

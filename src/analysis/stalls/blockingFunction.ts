@@ -20,7 +20,7 @@ const stallsByThread = oncePerTrace(({ spans }) => {
   return Map.groupBy(stalls, (span) => spans.thread[span]);
 });
 
-interface Blocker {
+export interface Blocker {
   readonly name: string;
   readonly location: SourceLocation | null;
   readonly isPackage?: boolean;

@@ -11,6 +11,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { readyFrom } from '../account/readiness.ts';
@@ -20,25 +21,69 @@ import { remoteOwnerAt, sendBehind } from '../attribution/remoteOwners.ts';
 import { threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { namingTaskOf } from '../path/busyCode.ts';
+import { waiterOf } from '../path/waiters.ts';
 import type { Pausable } from '../pausable.ts';
-import { type DecidingWait, findDecidingWaits, labelOfDecidingWait } from './decidingWaits.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
+import { type DecidingWait, findDecidingWaits } from './decidingWaits.ts';
 import { Delays } from './delays.ts';
+import { labelTime } from './labelTime.ts';
+import { type PartLabel, partLabel } from './partLabels.ts';
 import { stretchesOf } from './stretches.ts';
-import { type PartLabel, type TimePart, TimeParts } from './timeParts.ts';
+import { type Occurrence, type TimePart, TimeParts } from './timeParts.ts';
 
 const activitiesBetweenPauses = 500;
-const unseen: PartLabel = { kind: 'unseen', name: '', location: null };
 
-/** The parts add up to the durations of the activities, which must have ended. O(slices) once per trace, then O(their slices × log). */
+/** A time in which an activity has waited. */
+export interface ActivityWait {
+  readonly span: SpanIndex;
+  /** −1 if no recorded wait covers this time. */
+  readonly wait: WaitIndex;
+  readonly label: PartLabel;
+  readonly occurrence: Occurrence;
+  /** The part of the occurrence in which the activity was not held up by a busy thread. */
+  readonly ns: Nanoseconds;
+}
+
+/** The parts add up to the durations of the activities. O(slices) once per trace, then O(their slices × log). */
 export function* timeOfActivities(trace: Trace, spans: readonly SpanIndex[]): Pausable<TimePart[]> {
-  const parts = new TimeParts(trace);
-  const delays = new Delays(trace, parts);
+  return (yield* sumActivities(trace, spans)).list();
+}
+
+/** As {@link timeOfActivities}, for sums that are added to others. */
+export function* sumActivities(trace: Trace, spans: readonly SpanIndex[]): Pausable<TimeParts> {
+  const sums = new ActivitySums(trace);
   for (const [at, span] of spans.entries()) {
-    new ActivityWalk(trace, span, parts, delays).addAll();
+    sums.addActivity(span, { fromNs: trace.spans.startNs.at(span), toNs: endOfActivity(trace, span) });
     if ((at + 1) % activitiesBetweenPauses === 0) yield;
   }
-  delays.finish();
-  return parts.list();
+  return sums.finish();
+}
+
+export class ActivitySums {
+  readonly trace: Trace;
+  readonly parts: TimeParts;
+  readonly delays: Delays;
+
+  constructor(trace: Trace) {
+    this.trace = trace;
+    this.parts = new TimeParts(trace);
+    this.delays = new Delays(trace, this.parts);
+  }
+
+  /** `range`: a time within the activity. */
+  addActivity(span: SpanIndex, range: TimeRange): void {
+    new ActivityWalk(this, span, range).addAll();
+  }
+
+  addWait({ label, occurrence, ns }: ActivityWait): void {
+    this.parts.add(label, occurrence, ns);
+  }
+
+  /** Call it once, after the last activity. */
+  finish(): TimeParts {
+    this.delays.finish();
+    return this.parts;
+  }
 }
 
 /** The tasks that have run for an activity and have ended before it, also those without a source. */
@@ -81,8 +126,7 @@ function stretchesUntil(trace: Trace, span: SpanIndex, endNs: Nanoseconds): Uint
 class ActivityWalk {
   readonly #trace: Trace;
   readonly #span: SpanIndex;
-  readonly #parts: TimeParts;
-  readonly #delays: Delays;
+  readonly #sums: ActivitySums;
   readonly #life: TimeRange;
   /** Its stretches, by their starts. */
   readonly #rows: Uint32Array;
@@ -91,12 +135,12 @@ class ActivityWalk {
   #labeled: { readonly wait: WaitIndex; readonly label: PartLabel } | undefined;
   #nowNs: Nanoseconds;
 
-  constructor(trace: Trace, span: SpanIndex, parts: TimeParts, delays: Delays) {
+  constructor(sums: ActivitySums, span: SpanIndex, life: TimeRange) {
+    const { trace } = sums;
     this.#trace = trace;
     this.#span = span;
-    this.#parts = parts;
-    this.#delays = delays;
-    this.#life = { fromNs: trace.spans.startNs.at(span), toNs: trace.spans.endNs.at(span) };
+    this.#sums = sums;
+    this.#life = life;
     this.#nowNs = this.#life.fromNs;
     this.#rows = stretchesUntil(trace, span, this.#life.toNs);
     this.#waits = findDecidingWaits(trace, span, this.#life, this.#endedWaits());
@@ -109,11 +153,12 @@ class ActivityWalk {
     let lastThread = ownThread;
     for (let at = 0; at < this.#rows.length; at++) {
       const row = this.#rows[at];
+      if (toNs[row] < this.#life.fromNs) continue;
       const thread = threadOfSlice(trace, slice[row]);
       if (thread !== lastThread && thread !== ownThread) this.#addQueue(row);
       this.#addWaitsUntil(fromNs[row]);
       const endNs = Math.min(toNs[row], this.#life.toNs);
-      this.#parts.addCode('run', slice[row], this.#nowNs, endNs);
+      this.#sums.parts.addCode('ran', slice[row], this.#nowNs, endNs);
       this.#nowNs = Math.max(this.#nowNs, endNs);
       lastThread = thread;
     }
@@ -145,7 +190,7 @@ class ActivityWalk {
     if (send < 0) return;
     this.#addWaitsUntil(Math.min(fromNs[row], trace.events.timeNs.at(send)));
     // The rest of that time follows as a wait, with the right length but not the right times.
-    this.#nowNs += this.#delays.add(threadOfSlice(trace, slice[row]), this.#nowNs, fromNs[row]);
+    this.#nowNs += this.#sums.delays.add(threadOfSlice(trace, slice[row]), this.#nowNs, fromNs[row]);
   }
 
   #addWaitsUntil(untilNs: Nanoseconds): void {
@@ -160,16 +205,38 @@ class ActivityWalk {
 
   #addWait(wait: WaitIndex, fromNs: Nanoseconds, toNs: Nanoseconds): void {
     const trace = this.#trace;
-    const thread = trace.spans.thread[this.#span];
-    if (wait < 0) return this.#parts.add(unseen, { thread, row: { kind: 'span', index: this.#span }, fromNs, toNs });
-    const delayNs = this.#delays.add(thread, Math.max(fromNs, readyFrom(trace, wait)), toNs);
+    const span = this.#span;
+    const { delays } = this.#sums;
+    const thread = trace.spans.thread[span];
+    const readyNs = wait < 0 ? toNs : Math.max(fromNs, readyFrom(trace, wait));
+    const delayNs = delays.add(thread, readyNs, toNs) || delays.addUnrecorded(thread, fromNs, toNs);
     const ns = toNs - fromNs - delayNs;
-    if (ns > 0) this.#parts.add(this.#labelOf(wait), { thread, row: { kind: 'wait', index: wait }, fromNs, toNs }, ns);
+    if (ns <= 0) return;
+    const row = wait < 0 ? ({ kind: 'span', index: span } as const) : ({ kind: 'wait', index: wait } as const);
+    this.#sums.addWait({ span, wait, label: this.#labelOf(wait), occurrence: { thread, row, fromNs, toNs }, ns });
   }
 
   /** The code of the activity can interrupt one wait many times. */
   #labelOf(wait: WaitIndex): PartLabel {
-    if (this.#labeled?.wait !== wait) this.#labeled = { wait, label: labelOfDecidingWait(this.#trace, wait) };
+    if (this.#labeled?.wait !== wait) this.#labeled = { wait, label: labelOfWait(this.#trace, wait, this.#life.toNs) };
     return this.#labeled.label;
   }
+}
+
+function labelOfWait(trace: Trace, wait: WaitIndex, untilNs: Nanoseconds): PartLabel {
+  if (wait < 0) return partLabel(trace, { kind: 'unseen', name: '', location: null });
+  const { waits, tasks } = trace;
+  const waiter = waiterOf(trace, wait);
+  const location = sourceLocation(trace, waiter.source);
+  const [{ label }] = labelTime(trace, {
+    what: 'waited',
+    name: location === null ? '' : waiter.name,
+    location,
+    thread: tasks.thread[waits.task[wait]],
+    startNs: waits.startNs.at(wait),
+    endNs: waits.endNs.at(wait) || untilNs,
+    row: { kind: 'wait', index: wait },
+    chain: { wait, outer: null },
+  });
+  return label;
 }

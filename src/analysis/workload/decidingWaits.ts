@@ -5,24 +5,16 @@
 //     stock       █······█················█              so it has decided nothing.
 //     result      ╰stock─╯╰─────stock─────╯╰handler╯
 
-import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
+import { functionCodes, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { resourceOf, waitAt } from '../../model/trace/taskHistory.ts';
+import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { waitAt } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
-import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import { namesPause } from '../../model/words.ts';
 import { ownerOf, tasksOfActivity } from '../attribution/owners.ts';
-import { findWaitCauses } from '../blocks/waitCauses.ts';
-import { reasonOfBackOff } from '../calls/retries.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { waiterOf } from '../path/waiters.ts';
-import { serviceWaitOf } from '../services/serviceWaits.ts';
-import type { PartKind, PartLabel } from './timeParts.ts';
 
 export interface DecidingWait extends TimeRange {
   /** −1 if no recorded wait covers this time. */
@@ -105,42 +97,12 @@ function awaitsOwnCall(trace: Trace, span: SpanIndex, wait: WaitIndex): boolean 
   return inner >= 0 && isWaitOfUser(trace, inner) && ownerOf(trace, call)?.span === span;
 }
 
-/** For an activity that has ended while its code still waited, as when its client has gone. −1 if there is none. */
-function innermostOpenWait(trace: Trace, span: SpanIndex, { toNs }: TimeRange): WaitIndex {
+/** For an activity that is open at `toNs`, or has ended while its code still waited, as when its client has gone. −1 if there is none. */
+export function innermostOpenWait(trace: Trace, span: SpanIndex, { toNs }: TimeRange): WaitIndex {
   const calls = tasksOfActivity(trace, span).filter((task) => functionCodes.has(trace.tasks.kind[task]));
   const waits = Array.from(calls, (call) => waitAt(trace, call, toNs));
   const isOpen = (wait: WaitIndex): boolean => wait >= 0 && trace.waits.startNs.at(wait) < toNs && !(trace.waits.endNs.at(wait) <= toNs);
   // A call that its caller does not await has not held up the activity.
   if (waits.length === 0 || !isOpen(waits[0])) return -1;
   return waits.findLast((wait) => isOpen(wait) && isWaitOfUser(trace, wait)) ?? -1;
-}
-
-const kindsByCallback: Partial<Record<TaskKind, PartKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
-const commandKinds = { recorded: 'command', presumed: 'presumedCommand' } as const;
-const maxHops = 16;
-
-/** Who has waited, and for what. */
-export function labelOfDecidingWait(trace: Trace, wait: WaitIndex): PartLabel {
-  const waiter = waiterOf(trace, wait);
-  const location = sourceLocation(trace, waiter.source);
-  const name = location === null ? '' : waiter.name;
-  const service = trace.commands === undefined ? null : serviceWaitOf(trace, wait);
-  if (service !== null) return { kind: commandKinds[service.basis], name: service.name, location };
-  if (trace.waits.reason[wait] === reasonCode['Atomics.wait']) return { kind: 'sleep', name, location };
-  const callback = callbackThatEnded(trace, wait);
-  if (callback < 0) return { kind: 'wait', name, location };
-  if (resourceOf(trace, callback) === 'child process') return { kind: 'child', name, location };
-  const reason = reasonOfBackOff(trace, callback);
-  if (reason !== null) return { kind: 'backOff', name, location, reason };
-  return { kind: kindsByCallback[taskKinds[trace.tasks.kind[callback]]] ?? 'wait', name, location };
-}
-
-/** −1 if unknown, or if the user's code of another call has ended the wait, as by releasing a lock. */
-function callbackThatEnded(trace: Trace, wait: WaitIndex): TaskIndex {
-  const roleOf = (task: TaskIndex): string | undefined => taskTraits[taskKinds[trace.tasks.kind[task]]]?.role;
-  const own = trace.waits.task[wait];
-  if (roleOf(own) === 'callback') return own;
-  const isOtherCall = (task: TaskIndex): boolean => roleOf(task) === 'function' && trace.tasks.parent[task] !== own;
-  const task = findWaitCauses(trace, wait, maxHops).find(({ task }) => roleOf(task) === 'callback' || isOtherCall(task))?.task ?? -1;
-  return roleOf(task) === 'callback' ? task : -1;
 }

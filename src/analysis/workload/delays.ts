@@ -1,9 +1,13 @@
 // Finds the code behind the times in which activities waited for a busy thread. Many can wait at once, and each stretch is still read once.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { stallsOf } from '../activities/blockedArrival.ts';
 import { busyTime } from '../blocks/blocks.ts';
+import { detailOf } from '../coverage.ts';
+import { labelTime } from './labelTime.ts';
 import { stretchesIn, stretchesOf } from './stretches.ts';
 import type { TimeParts } from './timeParts.ts';
 
@@ -32,6 +36,24 @@ export class Delays {
       this.#changes.set(last, (this.#changes.get(last) ?? 0) - 1);
     }
     return busyTime(this.#trace, thread, fromNs, toNs);
+  }
+
+  /** Adds the stalls in a time whose code has no slices, as at level `watch`. Returns their length. */
+  addUnrecorded(thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+    const trace = this.#trace;
+    const stalls = stallsOf(trace)[thread];
+    if (stalls.length === 0 || detailOf(trace, thread, fromNs, toNs) === 'full') return 0;
+    const { startNs, endNs } = trace.spans;
+    const first = countBefore(stalls.length, (at) => endNs.at(stalls[at]) <= fromNs);
+    const end = countBefore(stalls.length, (at) => startNs.at(stalls[at]) < toNs);
+    let totalNs = 0;
+    for (const stall of stalls.slice(first, end)) {
+      const within = { startNs: Math.max(fromNs, startNs.at(stall)), endNs: Math.min(toNs, endNs.at(stall) || toNs) };
+      const step = { what: 'blocked', name: '', location: null, thread, ...within, row: null, chain: null } as const;
+      for (const { label, ...range } of labelTime(trace, step)) this.#parts.add(label, { thread, row: { kind: 'span', index: stall }, ...range });
+      totalNs += within.endNs - within.startNs;
+    }
+    return totalNs;
   }
 
   /** Adds the stretches that lie wholly within delays. Call it once, after the last {@link add}. */

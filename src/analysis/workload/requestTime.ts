@@ -8,8 +8,8 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activitiesOf, hasFailed } from '../activities/taskActivities.ts';
 import type { Pausable } from '../pausable.ts';
-import { timeOfActivities } from './activityTime.ts';
-import { joinParts, type TimePart } from './timeParts.ts';
+import { sumActivities } from './activityTime.ts';
+import type { TimePart } from './timeParts.ts';
 
 export interface SummedTime {
   readonly spans: readonly SpanIndex[];
@@ -44,11 +44,17 @@ export function* timeOfRequests(trace: Trace): Pausable<RequestTime> {
   const byName = Map.groupBy(answered, (span) => name[span]);
   const groups = Array.from(byName.values(), (spans) => ({ spans, ns: totalOf(spans) })).sort((a, b) => b.ns - a.ns);
 
+  const all = yield* sumActivities(
+    trace,
+    groups.slice(maxRoutes).flatMap(({ spans }) => spans),
+  );
   const routes: SummedTime[] = [];
-  for (const group of groups.slice(0, maxRoutes)) routes.push({ ...group, parts: yield* timeOfActivities(trace, group.spans) });
-  const others = groups.slice(maxRoutes).flatMap(({ spans }) => spans);
-  const ofOthers = others.length === 0 ? [] : yield* timeOfActivities(trace, others);
-  const parts = joinParts([...routes.flatMap((route) => route.parts), ...ofOthers]);
+  for (const group of groups.slice(0, maxRoutes)) {
+    const sums = yield* sumActivities(trace, group.spans);
+    routes.push({ ...group, parts: sums.list() });
+    all.addAll(sums);
+  }
+  const parts = all.list();
   return { spans: answered, ns: totalOf(answered), parts, routes, otherRoutes: groups.length - routes.length };
 }
 

@@ -34,7 +34,7 @@ export function loadOfThread(trace: Trace, thread: ThreadIndex, range: TimeRange
   for (const { startNs, endNs } of working) {
     const { first, end } = stretchesIn(trace, thread, startNs, endNs);
     for (let row = first; row < end; row++)
-      code.addCode('run', table.slice[row], Math.max(startNs, table.fromNs[row]), Math.min(endNs, table.toNs[row]));
+      code.addCode('ran', table.slice[row], Math.max(startNs, table.fromNs[row]), Math.min(endNs, table.toNs[row]));
   }
   const mainCode = code.list().find(({ ns }) => 2 * ns > busyNs);
   return { thread, busyNs, knownNs: range.toNs - range.fromNs - unknown - stopped, mainCode };

@@ -1,51 +1,45 @@
-// Sums up times by the function that ran or waited.
+// Sums up times by their labels. A part is all the time that one line of code has spent in one way.
 
 import { entryOf } from '../../model/entryOf.ts';
-import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type OffCpu, sumOfTimes, type Timed } from '../../model/trace/offCpu.ts';
-import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { offCpuParts, timeByState } from '../account/threadStates.ts';
 import { threadOfSlice } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { codeOfSlice, namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
-
-/** `blocked`: the named code has kept a thread from other work. `unseen`: no record says what happened. */
-export type PartKind =
-  'run' | 'blocked' | 'timer' | 'io' | 'child' | 'sleep' | 'wait' | 'backOff' | 'command' | 'presumedCommand' | 'unseen';
-
-export interface PartLabel {
-  readonly kind: PartKind;
-  /** Of the function or the command. Empty for Node.js and libraries. */
-  readonly name: string;
-  readonly location: SourceLocation | null;
-  /** Of a back-off. */
-  readonly reason?: TranslatableText;
-}
+import { namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
+import { blockingCallsOf } from '../stalls/blockingCalls.ts';
+import { labelTime, minDetailedNs } from './labelTime.ts';
+import type { PartLabel } from './partLabels.ts';
 
 /** Where a time is on the timeline. */
-export interface Occurrence {
+export interface Occurrence extends TimeRange {
   readonly thread: ThreadIndex;
-  readonly row: { readonly kind: 'slice' | 'wait' | 'span'; readonly index: number };
-  readonly fromNs: Nanoseconds;
-  readonly toNs: Nanoseconds;
+  /** Null if the trace has no row for this time. */
+  readonly row: { readonly kind: 'slice' | 'wait' | 'event' | 'span'; readonly index: number } | null;
 }
 
+/** It has the fields of the label with the most time. */
 export interface TimePart extends PartLabel, Timed {
   readonly longest: Occurrence;
+  /** Set if a notable share of the time has another `detail`, such as another command at the same line. */
+  readonly hasOtherDetails?: true;
+  /** Set if the time is that of several threads. */
+  readonly hasManyThreads?: true;
 }
 
-interface Sum {
+export interface Sum {
   readonly label: PartLabel;
   ns: Nanoseconds;
   offCpu: OffCpu;
   longest: Occurrence;
+  hasManyThreads: boolean;
 }
 
-/** Synchronous functions and the use of the CPU are only known for longer times. */
-const minDetailedNs = 1e6;
+const minOtherShare = 0.1;
 
 /** By slice: the source of the task after which its code is named. */
 const namingSourcesOf = oncePerTrace((trace) => {
@@ -58,92 +52,81 @@ const namingSourcesOf = oncePerTrace((trace) => {
 
 export class TimeParts {
   readonly #trace: Trace;
-  readonly #sums = new Map<string, Sum>();
-  /** By the source of a task, negative for `blocked`. Most stretches need no other key. */
+  readonly #sums = new Map<PartLabel, Sum>();
+  /** The sums of short stretches, by the source of their task. The key is negative for `blocked`. */
   readonly #sumsBySource = new Map<number, Sum>();
-  readonly #namingSources: Uint32Array;
+  #namingSources: Uint32Array | undefined;
 
   constructor(trace: Trace) {
     this.#trace = trace;
-    this.#namingSources = namingSourcesOf(trace);
   }
 
-  /** `ns`: the part of the occurrence that counts. */
-  add(label: PartLabel, occurrence: Occurrence, ns: Nanoseconds = lengthOf(occurrence)): void {
-    if (ns <= 0) return;
-    const sum = this.#sumOf(label, occurrence);
+  /** `ns`: how much the occurrence counts. `offCpu`: its part of `ns` that was not on a CPU. */
+  add(label: PartLabel, occurrence: Occurrence, ns: Nanoseconds = lengthOf(occurrence), offCpu?: OffCpu): Sum {
+    const sum = entryOf(this.#sums, label, () => ({ label, ns: 0, offCpu: {}, longest: occurrence, hasManyThreads: false }));
     sum.ns += ns;
+    sum.hasManyThreads ||= occurrence.thread !== sum.longest.thread;
     if (lengthOf(occurrence) > lengthOf(sum.longest)) sum.longest = occurrence;
+    if (offCpu !== undefined) sum.offCpu = sumOfTimes([{ ...sum.offCpu, ns: 0 }, { ...offCpu, ns: 0 }]);
+    return sum;
   }
 
   /** Adds a time in which a slice was on top of its stack. `times`: how many activities it counts for. */
-  addCode(kind: 'run' | 'blocked', slice: SliceIndex, fromNs: Nanoseconds, toNs: Nanoseconds, times = 1): void {
+  addCode(what: 'ran' | 'blocked', slice: SliceIndex, fromNs: Nanoseconds, toNs: Nanoseconds, times = 1): void {
     const ns = toNs - fromNs;
     if (!(ns > 0)) return;
+    const trace = this.#trace;
+    this.#namingSources ??= namingSourcesOf(trace);
     const source = this.#namingSources[slice];
-    const known = this.#sumsBySource.get(kind === 'run' ? source : -1 - source);
+    const thread = threadOfSlice(trace, slice);
+    const key = what === 'ran' ? source : -1 - source;
+    const isPlain = ns < minDetailedNs && blockingCallsOf(trace)[thread].length === 0;
+    const known = isPlain ? this.#sumsBySource.get(key) : undefined;
     // Most stretches are short, and need no object.
-    if (known !== undefined && known.ns > 0 && ns < minDetailedNs && ns <= lengthOf(known.longest)) known.ns += ns * times;
-    else
-      this.#addOccurrence(kind, { thread: threadOfSlice(this.#trace, slice), row: { kind: 'slice', index: slice }, fromNs, toNs }, times);
+    if (known?.longest.thread === thread && ns <= lengthOf(known.longest)) {
+      known.ns += ns * times;
+      return;
+    }
+
+    const name = source === 0 ? '' : trace.strings[trace.tasks.name[namingTaskOf(trace, trace.slices.task[slice])]];
+    const row = { kind: 'slice', index: slice } as const;
+    const step = { what, name, location: sourceLocation(trace, source), thread, startNs: fromNs, endNs: toNs, row, chain: null };
+    for (const { label, ...range } of labelTime(trace, step)) {
+      const isMeasured = what === 'ran' && lengthOf(range) >= minDetailedNs;
+      const offCpu = isMeasured ? offCpuParts(timeByState(trace, thread, range.fromNs, range.toNs)) : undefined;
+      const sum = this.add(label, { thread, row, ...range }, lengthOf(range) * times, offCpu);
+      if (isPlain) this.#sumsBySource.set(key, sum);
+    }
   }
 
-  #addOccurrence(kind: 'run' | 'blocked', occurrence: Occurrence, times: number): void {
-    const trace = this.#trace;
-    const { thread, fromNs, toNs } = occurrence;
-    const ns = lengthOf(occurrence);
-    const ofTask = this.#sumOfTask(kind, occurrence);
-    const sum = ns < minDetailedNs ? ofTask : this.#sumOfInnerCode(ofTask, occurrence);
-    sum.ns += ns * times;
-    if (sum.ns === ns * times || ns > lengthOf(sum.longest)) sum.longest = occurrence;
-    if (ns < minDetailedNs || kind === 'blocked') return;
-    sum.offCpu = sumOfTimes([
-      { ...sum.offCpu, ns: 0 },
-      { ...offCpuParts(timeByState(trace, thread, fromNs, toNs)), ns: 0 },
-    ]);
+  /** Adds all times of other sums. */
+  addAll(other: TimeParts): void {
+    for (const { label, longest, ns, offCpu, hasManyThreads } of other.#sums.values())
+      this.add(label, longest, ns, offCpu).hasManyThreads ||= hasManyThreads;
   }
 
   /** The largest first. */
   list(): TimePart[] {
-    const parts = Array.from(this.#sums.values(), ({ label, offCpu, ns, longest }) => ({ ...label, ...offCpu, ns, longest }));
-    return parts.filter(({ ns }) => ns > 0).sort((a, b) => b.ns - a.ns);
-  }
-
-  #sumOf(label: PartLabel, occurrence: Occurrence, key: string = keyOf(label)): Sum {
-    return entryOf(this.#sums, key, () => ({ label, ns: 0, offCpu: {}, longest: occurrence }));
-  }
-
-  #sumOfTask(kind: 'run' | 'blocked', occurrence: Occurrence): Sum {
-    const trace = this.#trace;
-    const task = namingTaskOf(trace, trace.slices.task[occurrence.row.index]);
-    const source = trace.tasks.source[task];
-    return entryOf(this.#sumsBySource, kind === 'run' ? source : -1 - source, () => {
-      const name = source === 0 ? '' : trace.strings[trace.tasks.name[task]];
-      return this.#sumOf({ kind, name, location: sourceLocation(trace, source) }, occurrence);
-    });
-  }
-
-  /** Samples meet a synchronous function at any of its lines, so the line is no part of its key. */
-  #sumOfInnerCode(ofTask: Sum, occurrence: Occurrence): Sum {
-    const { kind } = ofTask.label;
-    const { name, location } = codeOfSlice(this.#trace, occurrence.row.index, occurrence.fromNs, occurrence.toNs);
-    return name === ofTask.label.name ? ofTask : this.#sumOf({ kind, name, location }, occurrence, `${kind} ${name} ${location?.file}`);
+    const counted = [...this.#sums.values()].filter(({ ns }) => ns > 0);
+    const byId = Map.groupBy(counted, ({ label }) => label.id);
+    return Array.from(byId.values(), joinSums).sort((a, b) => b.ns - a.ns);
   }
 }
 
-/** Adds up several lists. The largest first. */
-export function joinParts(parts: readonly TimePart[]): TimePart[] {
-  const joined = Array.from(Map.groupBy(parts, keyOf).values(), (same) => ({
-    ...same.reduce((most, part) => (lengthOf(part.longest) > lengthOf(most.longest) ? part : most)),
-    ...sumOfTimes(same),
-  }));
-  return joined.sort((a, b) => b.ns - a.ns);
+function joinSums(sums: readonly Sum[]): TimePart {
+  const main = sums.reduce((most, sum) => (sum.ns > most.ns ? sum : most));
+  const time = sumOfTimes(sums.map(({ ns, offCpu }) => ({ ...offCpu, ns })));
+  const otherNs = sums.reduce((total, { label, ns }) => total + (label.detail === main.label.detail ? 0 : ns), 0);
+  const hasManyThreads = sums.some((sum) => sum.hasManyThreads || sum.longest.thread !== main.longest.thread);
+  return {
+    ...main.label,
+    ...time,
+    longest: main.longest,
+    ...(otherNs >= time.ns * minOtherShare && { hasOtherDetails: true }),
+    ...(hasManyThreads && { hasManyThreads }),
+  };
 }
 
-function keyOf({ kind, name, location }: PartLabel): string {
-  return `${kind} ${name} ${location?.file}:${location?.line}`;
-}
-
-function lengthOf({ fromNs, toNs }: Occurrence): Nanoseconds {
+function lengthOf({ fromNs, toNs }: TimeRange): Nanoseconds {
   return toNs - fromNs;
 }

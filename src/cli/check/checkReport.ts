@@ -1,7 +1,6 @@
 // The result of `check`: how the run went, its findings and its critical path. Long because it declares all of `check --json`.
 
 import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';
-import { withInputsOnPath } from '../../analysis/calls/callInputs.ts';
 import { declaredReasonOfLeft } from '../../analysis/declared.ts';
 import { threadOfEvidence, timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
@@ -10,7 +9,10 @@ import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
 import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
-import { type PathPart, totalTime } from '../../analysis/path/pathParts.ts';
+import type { PartLabel } from '../../analysis/workload/partLabels.ts';
+import { mainPartOf, type RunTime } from '../../analysis/workload/runTime.ts';
+import { hasCauseOfEnding } from '../../report/headline.ts';
+import { describeMainPart } from '../../report/mainPart.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
@@ -18,26 +20,23 @@ import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { OffCpu } from '../../model/trace/offCpu.ts';
 import { machineNameOf, runStartOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Workload } from '../../protocol/workload.ts';
-import { describeCpuShortage } from '../../report/cpuShortage.ts';
+import { describeCpuWait } from '../../report/cpuShortage.ts';
 import { describeExtent, type Extent, extentOf } from '../../report/extent.ts';
 import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
 import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts';
 import { describeOutcome } from '../../report/outcome.ts';
 import { tellSimulation } from '../../report/simulatedRun.ts';
 import { describeValues } from '../../report/valueTexts.ts';
-import { withOffCpu } from '../../text/describeOffCpu.ts';
-import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
-import { explainDuration, explainWorkload } from './explainDuration.ts';
+import { checkTime, type ReportedStep, type ReportedTime, reportPath } from './timeReport.ts';
 import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
 import { type FailingSeverity, type Verdict, verdictOf } from './verdict.ts';
 
@@ -60,6 +59,10 @@ export interface CheckReport extends ComputedReport {
   readonly headline: string;
   /** One sentence: how the run ended, how long it took, and where most of the time went. */
   readonly outcome: string;
+  /** Only if a thread has waited long for a CPU, and the outcome does not say so. */
+  readonly cpuNote?: string;
+  /** The parts of the critical path, or of a server's requests. Absent if they are unknown. */
+  readonly time?: ReportedTime;
   /** Only of a server, a pool or a pipeline of streams: the sums that explain it. */
   readonly workload?: Workload;
   /** The signal to stop, if the program has handled one. */
@@ -125,29 +128,14 @@ interface ReportedWait {
   readonly mayBeIdle: boolean;
 }
 
-export interface ReportedStep extends OffCpu {
-  readonly what: PathPart['what'];
-  readonly name: string;
-  readonly place: SourceLocation | null;
-  readonly ns: Nanoseconds;
-  /** What its name does not say: the command of a service, the reason of a back-off, the package that ran, or the code beside a timer. */
-  readonly detail?: string;
-}
-
-/** `ship (for Postgres UPDATE stock)` */
-export function stepName(step: ReportedStep): string {
-  const name = displayName(step.name);
-  return withOffCpu(step.detail === undefined ? name : `${name} (${step.detail})`, step);
-}
-
 /** The critical path says nothing about a hang. */
 export function isHang({ findings: [first] }: CheckReport): boolean {
   return first !== undefined && first.endNs === null && (first.rule === 'never-settled' || ruleOf(first).causes === 'hang');
 }
 
 /** Continues the title of the critical path. */
-export function extentOfPath({ criticalPath: steps, isPathCut }: CheckReport): string {
-  return isPathCut ? ` (only its last ${formatDuration(totalTime(steps))})` : '';
+export function extentOfPath({ time, isPathCut }: CheckReport): string {
+  return isPathCut && time !== undefined ? ` (only its last ${formatDuration(time.ns)})` : '';
 }
 
 const maxEvidence = 100;
@@ -181,8 +169,8 @@ interface CheckOptions {
   /** Set if earlier excerpts were checked too. */
   readonly checkedFromNs?: number | undefined;
   /**
-   * For the report of `run`, which prints no prediction, and of the path only what has taken much of the run. That leaves `whatIf` empty,
-   * and also `criticalPath` if that can't explain the run, or the run mostly computes.
+   * For the report of `run`, which prints no prediction, and of the path only what has taken much of the run. That leaves `whatIf` and
+   * `criticalPath` empty.
    */
   readonly isBrief?: boolean;
 }
@@ -190,19 +178,11 @@ interface CheckOptions {
 /** `damage`: why a part of the trace could not be read; null if all of it was. */
 export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, isBrief = false }: CheckOptions = {}): CheckReport {
   const { excerpt } = trace.header;
-  const { steps, path, parts } = explainDuration(trace, isBrief);
-  const workload = explainWorkload(trace, isBrief);
-  const [first] = steps ?? [];
+  const { run, time, workload } = checkTime(trace, isBrief);
+  const [first] = run.path;
   const stop = handledStopOf(trace);
-  const outcome = isSimulated(trace.header)
-    ? tellSimulation(trace)
-    : describeOutcome(
-        trace.header,
-        parts,
-        stop,
-        ({ name, location }) => withInputsOnPath(trace, name, location, steps ?? undefined),
-        describeCpuShortage(trace, parts)?.text,
-      );
+  const outcome = isSimulated(trace.header) ? tellSimulation(trace) : describeOutcome(trace.header, stop, clauseOnTime(trace, run));
+  const cpuNote = describeCpuWait(trace, outcome);
   const valuesNote = describeValues(trace);
   const memoryGrowth = describeMemoryGrowth(trace);
   const findings = [...reportFindings(trace).values()];
@@ -223,6 +203,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     ...(trace.header.isUninstrumented && { uninstrumented: true }),
     ...coverage,
     outcome,
+    ...(cpuNote !== undefined && { cpuNote }),
     ...(workload !== null && { workload }),
     ...(stop !== null && { handledStop: stop.signal }),
     findings,
@@ -231,20 +212,12 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     left: reportLeft(trace),
     ...reportIdleWaits(trace),
     ...reportOverlap(trace),
-    criticalPath: path.map(({ what, name, location, ns, cpuWaitNs, blockedNs, offCpuNs, detail }) => ({
-      what,
-      name,
-      place: location,
-      ns: Math.round(ns),
-      ...(cpuWaitNs && { cpuWaitNs: Math.round(cpuWaitNs) }),
-      ...(blockedNs && { blockedNs: Math.round(blockedNs) }),
-      ...(offCpuNs && { offCpuNs: Math.round(offCpuNs) }),
-      ...(detail && { detail }),
-    })),
+    ...(time !== null && { time }),
+    criticalPath: isBrief ? [] : reportPath(run),
     ...(first !== undefined && first.startNs > runStartOf(trace, first.thread) && { isPathCut: true }),
     ...(trace.header.imported && { imported: true }),
-    whatIf: isBrief ? [] : predictLongestWaits(trace, path),
-    ...reportComputed(trace, steps),
+    whatIf: isBrief ? [] : predictLongestWaits(trace, run.parts.filter(({ longest }) => longest.row?.kind === 'wait')),
+    ...reportComputed(trace, run.path.length > 0 ? run.path : null),
     ...(memoryGrowth !== null && { memoryGrowth }),
     ...(invariants.length > 0 && { invariants }),
     missing: missingFromAnalysis(trace, damage, excerpt === null ? [] : uncheckedTexts(excerpt, checkedFromNs)),
@@ -252,6 +225,21 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
       .concat(declaredReasonOfLeft(trace) ?? [])
       .map(translateText),
   };
+}
+
+/** Null if a finding explains how the run has ended. A wait that was over does not say why a program still ran when it was killed. */
+function clauseOnTime(trace: Trace, run: RunTime): string | null {
+  const { ended, durationNs } = trace.header;
+  if (hasCauseOfEnding(trace, collectFindings(trace))) return null;
+  const main = mainPartOf(run.parts, durationNs);
+  const isKilledAfterWait = ended?.signal && main?.longest.row?.kind === 'wait' && lastWaitOf(run)?.id !== main.id;
+  return isKilledAfterWait ? null : describeMainPart(trace, run, durationNs);
+}
+
+function lastWaitOf(run: RunTime): PartLabel | undefined {
+  let last: PartLabel | undefined;
+  for (const { step, label } of run) if (step.what === 'waited') last = label;
+  return last;
 }
 
 function reportWait({ message, location, count, ns, mayBeIdle }: LongWait): ReportedWait {

@@ -1,6 +1,6 @@
 // The text output of `check`: all findings, the outcome, and the critical path.
 
-import { totalTime } from '../../analysis/path/pathParts.ts';
+import { totalTime } from '../../model/trace/offCpu.ts';
 import type { Prediction } from '../../analysis/path/predictions.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { uninstrumentedText } from '../../report/missing.ts';
@@ -18,27 +18,23 @@ import {
   invariantTexts,
   isHang,
   isUndecided,
-  type ReportedStep,
-  stepName,
   withoutFindings,
 } from './checkReport.ts';
 import { computedLines } from './computedReport.ts';
 import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
-import { sumByLine } from './pathLines.ts';
 import { workloadSections, workloadSummary } from './workloadText.ts';
 
 const maxPathLines = 10;
-const stepColumns: readonly Column[] = [
+const partColumns: readonly Column[] = [
   { title: '', align: 'right' },
   { title: '', align: 'right' },
-  { title: '', align: 'left' },
   { title: '', align: 'left', cut: 'end' },
   { title: '', align: 'left', cut: 'start' },
 ];
 
 export function checkLines(report: CheckReport, style: TextStyle, next?: NextStep): readonly string[] {
-  const { outcome, findings, criticalPath, missing } = report;
+  const { outcome, findings, missing } = report;
   const outcomeLines = wrap(printable(outcome), style.width);
   const invariants = invariantTexts(report).flatMap((text) => wrap(printable(text), style.width));
   const predictions = report.whatIf.flatMap((each) => indented(predictionText(each, formatLocation(each.place, style)), style));
@@ -56,11 +52,8 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...waitingSection(report, true, style),
     ...leftSection(report, style),
     ...workloadSections(report.workload, style),
-    ...pathSection(
-      isHang(report) || findings[0]?.rule === 'keeps-process-open' ? [] : criticalPath,
-      `Critical path${extentOfPath(report)}`,
-      style,
-    ),
+    ...pathSection(report, style),
+    ...textSection(cpuNoteLines(report, style), style),
     ...textSection(predictions, style),
     ...textSection(computedLines(report, maxPathLines, style), style),
     ...missingSection(
@@ -83,22 +76,20 @@ function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, style: T
   return textSection(lines, style, isIdle ? 'May be idle' : 'Waiting now');
 }
 
-function pathSection(path: readonly ReportedStep[], title: string, style: TextStyle): readonly string[] {
-  const all = sumByLine(path);
-  const rows = all
-    .slice(0, maxPathLines)
-    .map((line) => [
-      formatDuration(line.ns),
-      formatPercent(line.ns / totalTime(all)),
-      line.what,
-      printable(stepName(line)),
-      formatLocation(line.place, style),
-    ]);
-  const [, ...lines] = tableLines(stepColumns, rows, style.width - indent.length);
-  const rest = all.slice(maxPathLines);
-  if (rest.length > 0) lines.push(style.colors.dim(`… and ${formatDuration(totalTime(rest))} in shorter steps`));
+/** Empty for a server, whose parts are in its own tables. */
+function pathSection(report: CheckReport, style: TextStyle): readonly string[] {
+  const { time, findings } = report;
+  if (time?.of !== 'run' || isHang(report) || findings[0]?.rule === 'keeps-process-open') return [];
+  const shown = time.parts.slice(0, maxPathLines);
+  const rows = shown.map(({ ns, label, place }) => [formatDuration(ns), formatPercent(ns / time.ns), printable(label), formatLocation(place, style)]);
+  const [, ...lines] = tableLines(partColumns, rows, style.width - indent.length);
+  if (time.parts.length > shown.length) lines.push(style.colors.dim(`… and ${formatDuration(time.ns - totalTime(shown))} in smaller parts`));
   const indentedLines = lines.map((line) => indent + line);
-  return textSection(indentedLines, style, title);
+  return textSection(indentedLines, style, `Critical path${extentOfPath(report)}`);
+}
+
+export function cpuNoteLines({ cpuNote }: CheckReport, { width }: TextStyle): readonly string[] {
+  return cpuNote === undefined ? [] : wrap(printable(cpuNote), width);
 }
 
 export function predictionText({ waits, savedNs }: Prediction, place: string): string {

@@ -12,14 +12,11 @@ import {
   invariantTexts,
   isUndecided,
   type ReportedFinding,
-  type ReportedStep,
-  stepName,
   withoutFindings,
 } from './checkReport.ts';
 import { predictionText } from './checkText.ts';
 import { computedMarkdown } from './computedReport.ts';
 import { isShownInCycle, partySentence } from './cycleText.ts';
-import { sumByLine } from './pathLines.ts';
 import { workloadMarkdown } from './workloadText.ts';
 
 export interface MarkdownPage {
@@ -61,6 +58,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     ...caveatsOf(report),
     markdownText(report.outcome, limits.outcome),
     markdownText(report.workload?.summary ?? '', limits.outcome),
+    markdownText(report.cpuNote ?? '', limits.outcome),
     report.valuesNote ?? '',
     markdownText(report.memoryGrowth ?? '', limits.outcome),
   );
@@ -79,7 +77,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
   const text = addIfRoom(main, whatIf);
   return joinBlocks(
     text,
-    markdownSection(`Longest parts of the critical path${extentOfPath(report)}`, stepList(report.criticalPath, spaceAfter(text))),
+    markdownSection(`Longest parts of the critical path${extentOfPath(report)}`, partList(report, spaceAfter(text))),
   );
 }
 
@@ -135,10 +133,10 @@ function findingItem({ severity, rule, message, place, related, cycle = [], sugg
   return lines.filter((line) => line !== '').join('\n');
 }
 
-function stepList(path: readonly ReportedStep[], maxTokens: number): string {
+function partList({ time }: CheckReport, maxTokens: number): string {
   return fitList(
-    sumByLine(path).slice(0, maxSteps),
+    time?.of === 'run' ? time.parts.slice(0, maxSteps) : [],
     maxTokens,
-    (step) => `- ${formatDuration(step.ns)} ${step.what}: ${markdownText(stepName(step), limits.name)}${markdownPlace(step.place)}`,
+    ({ ns, label, place }) => `- ${formatDuration(ns)} ${markdownText(label, limits.name)}${markdownPlace(place)}`,
   );
 }

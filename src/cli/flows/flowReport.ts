@@ -1,9 +1,10 @@
 // The flows of a trace as data, for `flows --json` and the library.
 
+import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { outcomeOfAttempt } from '../../analysis/attribution/attempts.ts';
 import { causesOfActivity, handlersOfSend, sendsOf, sendsOfActivity } from '../../analysis/attribution/handoffs.ts';
-import { durationOfFlow, endOfActivity, flowsOf } from '../../analysis/flows/flows.ts';
+import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { flowsWith, outputOfActivity, partsOfFlow, placeOfActivity } from '../../analysis/flows/flowTree.ts';
 import { timeSince, whyNoHandler } from '../../analysis/flows/openParts.ts';

@@ -1,7 +1,8 @@
 // Prints flows: as a list with a line for each, and as trees.
 
+import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
-import { durationOfFlow, endOfActivity, flowsOf } from '../../analysis/flows/flows.ts';
+import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { outputOfActivity, partsOfFlow, placeOfActivity, sendsBefore } from '../../analysis/flows/flowTree.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';

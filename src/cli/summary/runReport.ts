@@ -20,7 +20,7 @@ import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedT
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
-import { memoryLines } from '../check/checkText.ts';
+import { cpuNoteLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
@@ -96,6 +96,7 @@ export function reportRun(
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, maxLines, outcome.length - 1),
     ...memoryLines(report, style),
+    ...cpuNoteLines(report, style),
     ...leftAfterRun(
       report,
       report.handledStop !== undefined || (header.ended !== null && isStop(header.ended)),

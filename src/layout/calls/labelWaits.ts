@@ -1,13 +1,12 @@
 // Names the waits and slices of a tile that have room for a label: what was awaited, and for how long.
 
-import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
+import { awaitedText } from '../../analysis/blocks/awaitedCalls.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
-import { coroutineCodes } from '../../model/codes.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { aggregateOfWait, keywordOfWait } from '../../model/trace/taskHistory.ts';
+import { keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { aggregateModes, waitReasons } from '../../model/vocabulary.ts';
+import { waitReasons } from '../../model/vocabulary.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Tile, WaitLabel } from '../geometry.ts';
@@ -68,22 +67,4 @@ function textsOfOpenWait(trace: Trace, wait: WaitIndex, place: string): readonly
   const state = target === null ? short : t('still waiting for {0} at {1}', target, place);
   const withStart = t('{0}, since {1} into the run', state, formatInstant(trace.waits.startNs.at(wait)));
   return [...new Set([withStart, state, short, place])];
-}
-
-/** The words of the awaited call, or else as {@link awaitedCall}, or else the call that the source awaits. */
-export function awaitedText(trace: Trace, wait: WaitIndex): string | null {
-  const awaited = trace.waits.awaited[wait];
-  const words = coroutineCodes.has(trace.tasks.kind[awaited]) ? wordsOfCall(trace, awaited) : '';
-  if (words !== '') return words.endsWith(')') ? words : `${words}()`;
-  const { awaitedName } = factsAt(trace, trace.waits.source[wait]);
-  return awaitedCall(trace, wait) ?? (awaitedName === undefined ? null : `${awaitedName}()`);
-}
-
-/** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */
-export function awaitedCall(trace: Trace, wait: WaitIndex): string | null {
-  const { waits, tasks, strings, aggregates } = trace;
-  const awaited = waits.awaited[wait];
-  if (coroutineCodes.has(tasks.kind[awaited]) && tasks.source[awaited] !== 0) return `${strings[tasks.name[awaited]]}()`;
-  const mode = aggregateModes[aggregates.mode[aggregateOfWait(trace, wait)]];
-  return mode === undefined ? null : `Promise.${mode}()`;
 }

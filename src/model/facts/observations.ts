@@ -691,6 +691,8 @@ const rows = {
   failureSent: { requestNs: 'time', isArrivalExact: 'flag' },
   /** An item of a batch, counted from 0, has another outcome than the activity that is about to end. */
   batchItemEnded: { activity: 'number', item: 'number', outcome: activityOutcomes as typeof activityOutcomes },
+  /** The site has waited from `startNs` until now for a child process. `name`: the function and the program, as in `execSync git`. */
+  syncChild: { startNs: 'time', name: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

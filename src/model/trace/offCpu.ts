@@ -30,3 +30,7 @@ export function sumOfTimes(times: readonly Timed[]): Timed {
 export function nonzeroParts(cpuWaitNs: Nanoseconds, blockedNs: Nanoseconds, offCpuNs: Nanoseconds): OffCpu {
   return { ...(cpuWaitNs > 0 && { cpuWaitNs }), ...(blockedNs > 0 && { blockedNs }), ...(offCpuNs > 0 && { offCpuNs }) };
 }
+
+export function totalTime(times: readonly Timed[]): Nanoseconds {
+  return times.reduce((sum, { ns }) => sum + ns, 0);
+}

@@ -221,7 +221,7 @@ function describeParts({
     const stops = spansOfStops([...replay.stops, ...sampled.stopsOf(header.pid)], { fromNs: header.startNs, toNs: lastNs });
     const recorded = stops.length === 0 ? replay.spans : replay.spans.concat(stops);
     const covered = state === 'growing' && !sampled.isEmpty ? withoutUnsampledStalls(recorded, own) : recorded;
-    const spans = withoutIdleStalls(covered, own, replay.nodeLoads);
+    const spans = withoutIdleStalls(covered, own, replay.nodeLoads, replay.syncChildren);
     const stall = finalStall(known[thread], stalls.get(header.pid), lastNs);
     const open = [...replay.pauses.openUntil(lastNs), ...stall.spans, ...spanOfSilence(replay, silentEnds[thread])];
     const ranUntilNs = Math.max(replay.state.nowNs, stall.isStillRunning ? lastNs : 0);

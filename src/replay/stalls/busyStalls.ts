@@ -3,6 +3,7 @@
 import { spanCode } from '../../model/codes.ts';
 import { lastAtOrBefore } from '../../model/columns/binarySearch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import { counterScale, samplingIntervalNs } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
@@ -37,6 +38,7 @@ export function withoutIdleStalls(
   spans: readonly ReplayedSpan[],
   sampled: SampledThread | undefined,
   nodeLoads: readonly TimeRange[] = [],
+  syncChildren: readonly TimeRange[] = [],
 ): readonly ReplayedSpan[] {
   const stops = spans.filter(({ kind }) => kind === spanCode.stopped).map(({ startNs, endNs }) => ({ fromNs: startNs, toNs: endNs }));
   const lost = unionWithin(stops, { fromNs: 0, toNs: Infinity });
@@ -52,7 +54,8 @@ export function withoutIdleStalls(
     if (sampled === undefined && lostParts.length === 0) return [span];
     const ns = lostParts.reduce((rest, { fromNs, toNs }) => rest - (toNs - fromNs), endNs - startNs);
     const waitedNs = lostParts.reduce((rest, part) => rest - waitedIn(part), waitedIn(whole));
-    const busyNs = sampled === undefined ? ns : busyTime(span, ns - waitedNs, sampled.running);
+    const childNs = sumOf(unionWithin(syncChildren, whole), ({ fromNs, toNs }) => toNs - fromNs);
+    const busyNs = sampled === undefined ? ns : busyTime(span, ns - waitedNs, childNs, sampled.running);
     const minimumNs = Math.max(delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, ns * minShare));
     return busyNs < minimumNs ? [] : [{ ...span, endNs: startNs + busyNs + waitedNs, waitedNs }];
   });
@@ -67,10 +70,15 @@ function partsBetween(nodeLoads: readonly TimeRange[], span: ReplayedSpan): read
     .filter(({ startNs, endNs }) => endNs - startNs >= (span.delayed >= 0 ? minBusyNs : minAloneNs));
 }
 
-/** Synchronous sleep counts only if it was long and something else had to wait. `ownNs`: the time in which the thread ran or slept. */
-function busyTime({ startNs, endNs, delayed }: ReplayedSpan, ownNs: number, running: SampledSeries): number {
+/**
+ * A long sleep counts if something else had to wait, or if it was a call that waited for a child process. Any other may be a pause of the machine.
+ * @param ownNs - the time in which the thread ran or slept
+ * @param childNs - the time of such calls
+ */
+function busyTime({ startNs, endNs, delayed }: ReplayedSpan, ownNs: number, childNs: number, running: SampledSeries): number {
   if (delayed >= 0 && ownNs >= minSleepNs) return ownNs;
-  return Math.min(ownNs, timeWithin(running, startNs - samplingIntervalNs, endNs + samplingIntervalNs, atMost));
+  const runningNs = timeWithin(running, startNs - samplingIntervalNs, endNs + samplingIntervalNs, atMost);
+  return Math.min(ownNs, childNs >= minSleepNs ? runningNs + childNs : runningNs);
 }
 
 /** The time that a thread was in a state within a part of an interval between two samples. `share` is undefined without samples. */

@@ -136,6 +136,8 @@ export class ThreadReplay implements Records {
   readonly #sendSources = new SendSources();
   /** The times in which Node.js has loaded a part of itself. */
   readonly nodeLoads: TimeRange[] = [];
+  /** The times in which a synchronous call has waited for a child process. */
+  readonly syncChildren: TimeRange[] = [];
   readonly activities: Activities = new Activities();
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
@@ -772,6 +774,7 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'tracerWork' && time - observation.startNs >= minTracerSpanNs)
       this.spans.push(createSpan(spanCode.tracer, observation.startNs, time, this.state.texts.intern('Trace Concurrency'), -1));
     if (observation?.kind === 'nodeLoading') this.nodeLoads.push({ fromNs: observation.startNs, toNs: observation.endNs });
+    if (observation?.kind === 'syncChild') this.syncChildren.push({ fromNs: observation.startNs, toNs: time });
     if (observation?.kind === 'timerOverdue') this.state.lateTimer.start(Math.max(observation.dueNs, this.stops.at(-1)?.toNs ?? 0));
     if (observation !== null) this.#coroutines.generators.observe(observation);
     if (observation?.kind === 'ranOutOfWork') this.#ranOutOfWork = true;

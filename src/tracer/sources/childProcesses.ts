@@ -7,6 +7,7 @@ import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { refusesPreload } from '../../model/contract/permission.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { baseName } from '../../model/trace/sourceLocation.ts';
 import { bindingWithoutWarning, processHandles } from '../base/bindingWithoutWarning.ts';
 import { guarded } from '../base/guard.ts';
 import { readNodeOptions } from '../base/ignoredNodeOptions.ts';
@@ -56,7 +57,7 @@ function installChildProcesses(tracer: Tracer): void {
     if (envPairs.some((pair) => isOfOtherRun(pair, contract))) recorder.observe('childOfOtherRun', 0, { pid });
   };
   guarded('child processes', () => patchSpawn(recorder, addTracer, describe, noteOtherRun));
-  guarded('child processes', () => patchSpawnSync(recorder, addTracer, describe, noteOtherRun));
+  guarded('child processes', () => patchSpawnSync(tracer, addTracer, describe, noteOtherRun));
   intercept(process, 'execve', (execve, self, args) => {
     recorder.flush();
     const environment = args[2] === undefined ? process.env : args[2];
@@ -126,7 +127,8 @@ interface SyncResult {
 }
 
 /** Patches the native function that `spawnSync`, `execSync` and `execFileSync` call. Only `process.binding` gives access to it. */
-function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe, noteOtherRun: NoteOtherRun): void {
+function patchSpawnSync(tracer: Tracer, addTracer: AddTracer, describe: Describe, noteOtherRun: NoteOtherRun): void {
+  const { recorder } = tracer;
   const binding = bindingWithoutWarning('spawn_sync');
   intercept(binding, 'spawn', (spawn, self, args: [SpawnOptions]) => {
     if (recorder.isSuppressed) return Reflect.apply(spawn, self, args) as SyncResult;
@@ -141,10 +143,24 @@ function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Desc
       recorder.begin(command.length).spawnProcess(time, pid, command);
       noteOtherRun(pid, envPairs);
       recordExit(recorder, pid, status, signal);
+      recordSyncCall(tracer, time, options);
       if (error === undefined) noteKilled(recorder, pid, command, signal);
     });
     return result;
   });
+}
+
+/** Records the line and the function of the call. The stack needs no budget, because starting the child has cost much more. */
+function recordSyncCall({ recorder, stacks }: Tracer, startNs: number, options: SpawnOptions): void {
+  const stack = stacks.places?.callerAndCallees();
+  const entry = stack?.through.findLast(({ script }) => script === 'node:child_process');
+  const call = entry?.name.split('.').at(-1) || 'spawnSync';
+  const command = outlineCommand(commandOf(options));
+  // The last argument of a shell is its command line, which can start with variables.
+  const words = call === 'execSync' ? command[command.length - 1]!.split(' ') : command;
+  const program = baseName(words.find((word) => word !== '' && !word.includes('=')) ?? '').replaceAll(/["']/g, '');
+  const name = `${call} ${program}`.trimEnd();
+  recorder.observe('syncChild', stacks.siteOf(stack?.frame), { startNs, name });
 }
 
 /** Keeps the prototype, which is null for options of Node.js: the native call must not find additions to `Object.prototype`. */

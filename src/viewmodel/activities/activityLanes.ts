@@ -110,7 +110,7 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
       isFailure: isFailedActivity(trace, span),
       isRefusal: !isFailedActivity(trace, span) && spans.status[span] >= firstErrorStatus,
     },
-    caption: captionOf(index, span, tasks),
+    caption: captionOf(index, span),
     calls: drawn,
     collapsible: isUnfolded || work?.length !== 0,
   };

@@ -1,34 +1,28 @@
 // Says in a few words what matters about a request or test: why it has failed, or what has taken most of its time.
 
+import { innermostOpenWait } from '../../analysis/workload/decidingWaits.ts';
 import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
-import { stallBeforeRequest, stallsOf } from '../../analysis/activities/blockedArrival.ts';
+import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { withoutPauses } from '../../analysis/pausable.ts';
 import { timeOfActivities } from '../../analysis/workload/activityTime.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
-import { awaitedCall, textsOfWait } from '../../layout/calls/labelWaits.ts';
+import { textsOfWait } from '../../layout/calls/labelWaits.ts';
 import type { RowCaption } from '../../layout/geometry.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import { spanOf, type TimeWindow } from '../../layout/timeWindow.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { activityCode } from '../../model/codes.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { waitsOf } from '../../model/trace/taskHistory.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { actionOfPart } from '../../report/actions.ts';
 import { describeStream } from '../../report/flowParts.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
-import { isDetailed } from './listActivities.ts';
 
-interface Part extends TimeWindow {
-  readonly text: string;
-}
-
-/** `calls`: its outermost ones. O(their waits). */
-export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly TaskIndex[]): RowCaption {
+/** O(slices of the activity). */
+export function captionOf(index: TraceIndex, span: SpanIndex): RowCaption {
   const { trace } = index;
   const { spans, strings } = trace;
   const bar = { fromNs: spans.startNs.at(span), toNs: endOfSpan(index, span) };
@@ -49,23 +43,24 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const isMostlyStreaming = streamed !== undefined && 2 * (bar.toNs - streamOf(trace, span)!.firstNs) > spanOf(bar);
   if (isMostlyStreaming) return streamed;
 
-  // Code that blocks also lengthens the wait around it, and explains that wait.
-  const [blocked] = stallsWithin(index, span, bar).sort(longestFirst);
-  const [waited] = calls.flatMap((call) => longestWait(index, call, bar)).sort(longestFirst);
-  const isMostlyBlocked = blocked !== undefined && (waited === undefined || 2 * spanOf(blocked) > spanOf(waited));
-  const waiting = isMostlyBlocked ? blocked : waited;
-  const running = isDetailed(trace) || calls.length > 0 ? largestCode(trace, span) : undefined;
-  const part = running ?? waiting;
-  return part === undefined ? { bar, text: '' } : { bar, text: part.text, part: { fromNs: part.fromNs, toNs: part.toNs } };
+  return { bar, ...(openWaitCaption(trace, span, bar) ?? largestPartCaption(trace, span) ?? { text: '' }) };
 }
 
-/** Undefined unless the largest part of its time is code: its own, or code that has kept its thread busy. */
-function largestCode(trace: Trace, span: SpanIndex): Part | undefined {
-  const isOpen = trace.spans.outcome[span] === activityCode.unfinished;
-  const [largest] = isOpen ? [] : withoutPauses(timeOfActivities(trace, [span]));
-  if (largest?.kind !== 'run' && largest?.kind !== 'blocked') return undefined;
+type Caption = Pick<RowCaption, 'text' | 'part'>;
+
+/** Undefined unless the activity is still open, and waits. The text has no duration, which would grow while it is shown. */
+function openWaitCaption(trace: Trace, span: SpanIndex, bar: TimeWindow): Caption | undefined {
+  if (trace.spans.outcome[span] !== activityCode.unfinished) return undefined;
+  const wait = innermostOpenWait(trace, span, bar);
+  const text = wait < 0 ? undefined : textsOfWait(trace, wait, 0).at(0);
+  return text === undefined ? undefined : { text, part: { fromNs: Math.max(bar.fromNs, trace.waits.startNs.at(wait)), toNs: bar.toNs } };
+}
+
+function largestPartCaption(trace: Trace, span: SpanIndex): Caption | undefined {
+  const largest = withoutPauses(timeOfActivities(trace, [span])).at(0);
+  if (largest === undefined || largest.kind === 'unseen') return undefined;
   const { fromNs, toNs } = largest.longest;
-  return { fromNs, toNs, text: `${actionOfPart(trace, largest).label}  ${formatDuration(largest.ns)}` };
+  return { text: `${actionOfPart(trace, largest).label}  ${formatDuration(largest.ns)}`, part: { fromNs, toNs } };
 }
 
 /** Undefined unless the response was streamed. The line on the bar is the time of its chunks, and is dashed during their longest pause. */
@@ -100,55 +95,4 @@ function describeMark(mark: GiveUpMark): string {
     case 'shutdown':
       return t('cut short by the shutdown');
   }
-}
-
-function longestFirst(one: TimeWindow, other: TimeWindow): number {
-  return spanOf(other) - spanOf(one);
-}
-
-/** What a call does after the response is not what the request has waited for. */
-function longestWait({ trace }: TraceIndex, call: TaskIndex, bar: TimeWindow): Part[] {
-  let longest: (Part & { readonly wait: WaitIndex }) | undefined;
-  for (const wait of waitsOf(trace, call)) {
-    const within = partOfWait(trace, wait, bar);
-    if (spanOf(within) <= (longest === undefined ? 0 : spanOf(longest))) continue;
-    const [text] = textsOfWait(trace, wait, 0);
-    if (text !== undefined) longest = { ...within, text, wait };
-  }
-  return longest === undefined ? [] : [innermostWait(trace, longest.wait, longest)];
-}
-
-/** Follows the awaited calls for as long as one wait for a further call is most of `outer`: from `route()` to `fetchCover()`. */
-function innermostWait(trace: Trace, first: WaitIndex, outer: Part): Part {
-  const isLong = (wait: WaitIndex): boolean => 2 * spanOf(partOfWait(trace, wait, outer)) > spanOf(outer);
-  // Calls in a deadlock wait for each other. The loop also visits what it adds.
-  const chain = new Set([first]);
-  let innermost = outer;
-  for (const wait of chain) {
-    const awaited = trace.waits.awaited[wait];
-    const inner = awaited < 0 ? undefined : [...waitsOf(trace, awaited)].find(isLong);
-    const call = inner === undefined ? null : awaitedCall(trace, inner);
-    if (inner === undefined || call === null) break;
-    chain.add(inner);
-    // A function that returns the promise of a call waits without an `await`.
-    const duration = formatDuration(spanOf(partOfWait(trace, inner, outer)));
-    const [text = `await ${call}  ${duration}`] = textsOfWait(trace, inner, 0);
-    innermost = { ...partOfWait(trace, inner, outer), text };
-  }
-  return innermost;
-}
-
-function partOfWait({ waits }: Trace, wait: WaitIndex, { fromNs, toNs }: TimeWindow): TimeWindow {
-  return { fromNs: Math.max(fromNs, waits.startNs.at(wait)), toNs: Math.min(toNs, waits.endNs.at(wait) || toNs) };
-}
-
-function stallsWithin({ trace }: TraceIndex, span: SpanIndex, bar: TimeWindow): Part[] {
-  const { thread, startNs, endNs } = trace.spans;
-  const stalls = stallsOf(trace)[thread[span]];
-  const first = countBefore(stalls.length, (at) => endNs.at(stalls[at]) <= bar.fromNs);
-  const end = countBefore(stalls.length, (at) => startNs.at(stalls[at]) < bar.toNs);
-  return stalls.slice(first, end).map((stall) => {
-    const within = { fromNs: Math.max(bar.fromNs, startNs.at(stall)), toNs: Math.min(bar.toNs, endNs.at(stall) || bar.toNs) };
-    return { ...within, text: t('event loop blocked for {0}', formatDuration(spanOf(within))) };
-  });
 }

@@ -1,10 +1,11 @@
 // Gives the rows of a waterfall what a flow needs: where each part ran, its result, its waits in queues, and the rows of sends.
 
+import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { positionOfSend } from '../../analysis/attribution/caused.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import type { Branch } from '../../analysis/attribution/waterfall.ts';
-import { durationOfFlow, endOfActivity, extentOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
+import { durationOfFlow, extentOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
 import { outputOfActivity, partsOfFlow, sendsBefore } from '../../analysis/flows/flowTree.ts';
 import { timeSince, whyNoHandler } from '../../analysis/flows/openParts.ts';
 import type { QueueWait } from '../../analysis/flows/queueWaits.ts';
@@ -160,7 +161,7 @@ function captionInFlow(index: TraceIndex, span: SpanIndex, wait: QueueWait | nul
   const lines = wait === null ? [] : [{ fromNs: wait.fromNs, toNs: wait.toNs, isDashed: wait.after === 'failure' }];
   const error = errorCaption(trace, span) || failureOfActivity(trace, span)?.text;
   if (error !== undefined) return { bar, lines, text: error, isError: true };
-  if (giveUpMarksOf(trace).span.has(span)) return { ...captionOf(index, span, []), lines };
+  if (giveUpMarksOf(trace).span.has(span)) return { ...captionOf(index, span), lines };
   const printed = lineToQuote(outputOfActivity(trace, span));
   const quoted = printed !== undefined && `“${printed.length > maxQuoted ? `${printed.slice(0, maxQuoted)}…` : printed}”`;
   const texts = [

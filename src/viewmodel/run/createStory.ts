@@ -1,14 +1,14 @@
 // Computes the story of a run once, and that of any time range from it.
 
-import { timeByState } from '../../analysis/account/threadStates.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
-import { endsArbitrarily, isServer } from '../../analysis/path/endsArbitrarily.ts';
-import { totalTime } from '../../analysis/path/pathParts.ts';
+import { isServer } from '../../analysis/path/endsArbitrarily.ts';
+import { totalTime } from '../../model/trace/offCpu.ts';
+import { partStates } from '../../analysis/workload/partLabels.ts';
+import { type RunTime, timeOfRun } from '../../analysis/workload/runTime.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
-import { threadName } from '../../analysis/threadNames.ts';
 import { findExercisedFunctions } from '../../analysis/workload/exercisedFunctions.ts';
 import { timeOfRequests } from '../../analysis/workload/requestTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';
@@ -21,23 +21,22 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
-import { describeCauseOfShortage, isShortOfCpus } from '../../report/cpuShortage.ts';
+import { describeCpuWait } from '../../report/cpuShortage.ts';
 import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { countAbsent } from '../../report/recurrence.ts';
 import { describeLoadTest, describeWorkload } from '../../report/workload.ts';
-import { formatDuration, formatInstant } from '../../text/format.ts';
+import { formatInstant } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
-import { ActionSteps } from './actionSteps.ts';
-import { criticalSteps } from './criticalSteps.ts';
+import { criticalSteps, endOfGuessedTimer, isStepOnLanes, totalOfPart } from './criticalSteps.ts';
 import { leftListOf } from './leftList.ts';
-import { isOnLanes, numberFindings } from './numberFindings.ts';
+import { numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
 import { routesOf } from './routes.ts';
-import { binSteps, totalsByAction } from './steps.ts';
+import { binSteps } from './steps.ts';
 import { createTraffic } from './traffic.ts';
 
 export interface Story {
@@ -72,23 +71,24 @@ export function* createStory(
   findings: readonly Finding[],
   ofEarlierStarts: readonly Finding[] = [],
 ): Pausable<Story> {
-  const path = endsArbitrarily(trace) ? new ActionSteps() : yield* criticalSteps(trace);
+  const time = yield* timeOfRun(trace);
   yield;
   const trafficIn = createTraffic(trace);
   yield;
   const ofRange: Story['ofRange'] = (range, lanes) => {
-    const totals = totalsByAction(path, range, ({ select, waiter = -1 }) => lanes?.has(waiter) || isOnLanes(trace, select, lanes));
-    const totalNs = totalTime(totals);
-    const parts = totals.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
-    const isCut = path.length > 0 && path.at(0).fromNs > Math.max(range.fromNs, trace.header.excerpt?.fromNs ?? 0);
-    const timeSpent = { totalNs, parts, knownFromNs: isCut ? path.at(0).fromNs : null };
+    const isAll = range === allTime && lanes === undefined;
+    const all = isAll ? time.parts : time.partsIn(range, lanes && ((step) => isStepOnLanes(trace, step, lanes)));
+    const totalNs = totalTime(all);
+    const shown = all.slice(0, maxParts).filter(({ ns }, at) => at === 0 || ns >= totalNs * minPartShare);
+    const pathFromNs = time.path.length > 0 ? time.path.stepAt(0).startNs : 0;
+    const isCut = pathFromNs > Math.max(0, range.fromNs, trace.header.excerpt?.fromNs ?? 0);
+    const timeSpent = { totalNs, parts: shown.map((part) => totalOfPart(trace, part)), knownFromNs: isCut ? pathFromNs : null };
     return { ...numberFindings(trace, findings, range, lanes), timeSpent, traffic: trafficIn(range, lanes) };
   };
   const binNs = runDuration(trace.header) / binsPerBand;
   const whole = ofRange(allTime);
   yield;
-  const pathParts = totalsByAction(path, allTime);
-  const headline = headlineOf(trace, findings, pathParts);
+  const headline = headlineOf(trace, findings, time);
   yield;
   const program = binSteps(programSteps(trace, loadedNs), binNs);
   yield;
@@ -107,7 +107,7 @@ export function* createStory(
   const isRepeated = lastOutput !== null && hasFailed(trace) && repeatsError(lastOutput.text, uncaughtError(trace));
   const ofRun = {
     ...whole,
-    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
+    timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, time, headline) },
     ...(ofEarlierStarts.length > 0 && {
       earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), ...countAbsent(ofEarlierStarts, exercised) },
     }),
@@ -115,7 +115,7 @@ export function* createStory(
     ...(exercised.length > 0 && { exercised }),
     headline,
     tally: tallyOf(trace),
-    ...(isAboutDuration(trace, findings, pathParts) && { isAboutDuration: true as const }),
+    ...(isAboutDuration(trace, findings, time) && { isAboutDuration: true as const }),
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
     noFindings: failure ?? describeLongestWait(trace) ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
@@ -127,7 +127,7 @@ export function* createStory(
     waiting: findLongWaits(trace),
     left,
     program,
-    path: binSteps(path, binNs),
+    path: binSteps(criticalSteps(trace, time), binNs),
   };
   return { ofRun, ofRange };
 }
@@ -148,13 +148,13 @@ function describeLongestWait(trace: Trace): string | null {
   return longest === undefined ? null : translateText(longest.message);
 }
 
-function noteOnTime(trace: Trace, path: ActionSteps, headline: string): string | undefined {
+function noteOnTime(trace: Trace, time: RunTime, headline: string): string | undefined {
   const level = !traceHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
-  const guess = path.lastPresuming;
+  const guessedNs = endOfGuessedTimer(trace, time);
   const doubt =
-    guess &&
-    t('The trace does not show what ended a wait at {0}. The timer that fired before it may be unrelated.', formatInstant(guess.toNs));
-  const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
+    guessedNs !== undefined &&
+    t('The trace does not show what ended a wait at {0}. The timer that fired before it may be unrelated.', formatInstant(guessedNs));
+  const loadingNs = totalTime(time.parts.filter(({ kind }) => partStates[kind] === 'loading'));
   const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');
   return [level, doubt, loading, describeCpuWait(trace, headline)].filter(Boolean).join(' ') || undefined;
 }
@@ -172,15 +172,4 @@ function lastOutputOf({ trace: { events, strings }, threads }: TraceIndex): RunS
     if (at >= 0 && (last < 0 || events.timeNs.at(marks.others.at(at)) >= events.timeNs.at(last))) last = marks.others.at(at);
   }
   return last < 0 ? null : { text: strings[events.name[last]].trim(), select: { kind: 'event', index: last } };
-}
-
-/** For a run without a critical path, or whose headline has another subject. Names the JavaScript thread that waited longest. */
-function describeCpuWait(trace: Trace, headline: string): string | undefined {
-  // An endless loop would not end on an idle machine either.
-  if (trace.header.endlessStalls?.length) return undefined;
-  const waits = trace.threads.map((_, thread) => timeByState(trace, thread, 0, Infinity).cpuWait);
-  const ns = waits.reduce((most, each) => Math.max(most, each), 0);
-  const cause = isShortOfCpus(ns, trace.header.durationNs) ? describeCauseOfShortage(trace) : undefined;
-  if (cause === undefined || headline.includes(cause)) return undefined;
-  return t('{0} waited {1} for a CPU: {2}.', threadName(trace, waits.indexOf(ns)), formatDuration(ns), cause);
 }

@@ -1,126 +1,61 @@
-// The steps of a critical path, with the names and colors of the timeline.
+// The steps and parts of a critical path, with the words and colors of the timeline.
 
-import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
-import { codeBesideTick, synchronousCodeOf } from '../../analysis/path/codeOfStep.ts';
-import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
-import { searchCriticalPath } from '../../analysis/path/criticalPath.ts';
-import { offCpuOfStep, type PathStep } from '../../analysis/path/pathSteps.ts';
-import type { Pausable } from '../../analysis/pausable.ts';
-import { threadName } from '../../analysis/threadNames.ts';
-import { isLoadingRecorded } from '../../analysis/time/threadWork.ts';
+import type { PathStep } from '../../analysis/path/pathSteps.ts';
+import type { PartLabel } from '../../analysis/workload/partLabels.ts';
+import type { RunTime } from '../../analysis/workload/runTime.ts';
+import type { Occurrence, TimePart } from '../../analysis/workload/timeParts.ts';
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
-import { reasonCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import { resourceKinds } from '../../model/kinds/resourceKinds.ts';
-import type { LaneIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
-import { baseName, type SourceLocation } from '../../model/trace/sourceLocation.ts';
-import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { LaneIndex } from '../../model/trace/indexes.ts';
+import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
-import type { Action } from '../../protocol/runStory.ts';
-import { type ActionKind, type ActionOf, createActions } from '../../report/actions.ts';
-import { translateText } from '../../text/translate.ts';
-import { ActionSteps } from './actionSteps.ts';
-import { actionOfTopLevel } from './programSteps.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Action, ActionTotal, StoryItem } from '../../protocol/runStory.ts';
+import { actionOfLabel, actionOfPart } from '../../report/actions.ts';
+import { isOnLanes } from './numberFindings.ts';
+import type { ActionStep } from './steps.ts';
 
-/** The steps stay in memory, and a live trace computes them again and again. */
-const [maxBlocks, maxLiveBlocks] = [80_000, 10_000];
-const stepsBetweenPauses = 10_000;
-const waitKinds: Partial<Record<TaskKind, ActionKind>> = { timer: 'timer', interval: 'timer', io: 'io' };
-const commandActions = { recorded: 'command', presumed: 'presumedCommand' } as const;
-/** Callbacks without a name are named after the function that they were passed to. */
-const anonymous = /^(?:then|catch|finally|set(?:Timeout|Interval|Immediate)|top-level code|)$/;
+/** In order of time. */
+export function* criticalSteps(trace: Trace, time: RunTime): Generator<ActionStep> {
+  const actionsByThread = trace.threads.map(() => new Map<PartLabel, Action>());
+  for (const { label, step, offCpu, fromNs, toNs } of time) {
+    const action = entryOf(actionsByThread[step.thread], label, () => actionOfLabel(trace, label, step.thread));
+    yield { fromNs, toNs, ...offCpu, action, hue: hueOf(trace, label, step), select: itemOf(trace, step) };
+  }
+}
 
-export function* criticalSteps(trace: Trace): Pausable<ActionSteps> {
-  const isLive = trace.header.ended === null && trace.header.excerpt === null;
-  const actionOf = createActions();
-  const steps = new ActionSteps();
+export function totalOfPart(trace: Trace, part: TimePart): ActionTotal {
+  return { ...sumOfTimes([part]), action: actionOfPart(trace, part), hue: hueOf(trace, part, part.longest), select: itemOf(trace, part.longest) };
+}
+
+/** Whether a step is drawn on one of the lanes, or is named after a function of theirs that waited for it. */
+export function isStepOnLanes(trace: Trace, step: PathStep, lanes: ReadonlySet<LaneIndex>): boolean {
+  const { tasks, waits, strings } = trace;
+  const waiter = step.chain === null || step.what === 'ran' ? -1 : waits.task[step.chain.wait];
+  const isNamedAfterWaiter = waiter >= 0 && tasks.thread[waiter] === step.thread && strings[tasks.name[waiter]] === step.name;
+  return (isNamedAfterWaiter && lanes.has(tasks.lane[waiter])) || isOnLanes(trace, itemOf(trace, step), lanes);
+}
+
+/** The end of the last wait with an unknown cause before which the path is only presumed to lead through a timer. */
+export function endOfGuessedTimer(trace: Trace, time: RunTime): Nanoseconds | undefined {
+  let foundNs: Nanoseconds | undefined;
   /** The end of the last wait for a timer, unless a message has followed it. */
   let timerEndNs = -1;
-  const path = yield* searchCriticalPath(trace, { kind: 'run' }, isLive ? maxLiveBlocks : maxBlocks);
-  const shared = yield* linesOfSeveralThreads(trace.threads.length > 1 ? path : []);
-  for (const step of path) {
-    const wait = step.row?.kind === 'wait' ? step.row.index : -1;
-    const command = commandOfStep(trace, step);
-    steps.push({
-      fromNs: step.startNs,
-      toNs: step.endNs,
-      ...offCpuOfStep(trace, step),
-      action:
-        command === null
-          ? actionOfStep(trace, step, actionOf, shared)
-          : actionOf(commandActions[command.basis], command.name, step.location),
-      hue: step.what === 'tracer' ? grayHue : hueOfThread(trace, step.thread),
-      select: step.row ?? { kind: 'lane', index: trace.threads[step.thread].lane },
-      waiter: waiterOf(trace, step),
-      // Not if more work than waiting has followed the timer.
-      presumesTimer: step.isGuess && timerEndNs > Math.max(trace.waits.startNs.at(wait), step.startNs - (step.endNs - step.startNs)),
-    });
+  for (const { label, step } of time) {
+    const { startNs, endNs, row } = step;
+    // The timer does not count if more work than waiting has followed it.
+    const isAfterTimer = row !== null && timerEndNs > Math.max(trace.waits.startNs.at(row.index), startNs - (endNs - startNs));
+    if (step.isGuess && isAfterTimer) foundNs = endNs;
     if (step.what === 'message') timerEndNs = -1;
-    else if (step.what === 'waited' && wait >= 0 && kindOfWait(trace, trace.waits.task[wait]) === 'timer') timerEndNs = step.endNs;
-    if (steps.length % stepsBetweenPauses === 0) yield;
+    else if (label.kind === 'timer') timerEndNs = endNs;
   }
-  return steps;
+  return foundNs;
 }
 
-const lineOf = ({ file, line }: SourceLocation): string => `${file}:${line}`;
-
-/** An anonymous callback at such a line is named after its file instead of its thread, so that the line has one sum, as in `check`. */
-function* linesOfSeveralThreads(path: Iterable<PathStep>): Pausable<ReadonlySet<string>> {
-  const [firstThreads, shared] = [new Map<string, ThreadIndex>(), new Set<string>()];
-  let count = 0;
-  for (const { name, location, thread } of path) {
-    if (location !== null && anonymous.test(name) && entryOf(firstThreads, lineOf(location), () => thread) !== thread)
-      shared.add(lineOf(location));
-    if (++count % stepsBetweenPauses === 0) yield;
-  }
-  return shared;
+function hueOf(trace: Trace, { kind }: PartLabel, { thread }: Pick<Occurrence, 'thread'>): number {
+  return kind === 'tracer' ? grayHue : hueOfThread(trace, thread);
 }
 
-function actionOfStep(trace: Trace, step: PathStep, actionOf: ActionOf, shared: ReadonlySet<string>): Action {
-  const { what, name, location, thread, row, isGuess } = step;
-  const { tasks, slices, waits, events } = trace;
-  const ownThread = threadName(trace, thread);
-  const unnamed = location !== null && shared.size > 0 && shared.has(lineOf(location)) ? baseName(location.file) : ownThread;
-  const subject = location === null || anonymous.test(name) ? unnamed : name;
-  const blocking = (kind: ActionKind): Action | undefined => {
-    const frame = synchronousCodeOf(trace, step);
-    return frame && actionOf(kind, frame.name, frame.location, kind === 'blocked' ? ownThread : '');
-  };
-  const backOff = what === 'waited' && row?.kind === 'wait' ? reasonOfBackOff(trace, waits.task[row.index]) : null;
-  if (backOff !== null) return actionOf('backOff', subject, location, translateText(backOff));
-  const beside = codeBesideTick(trace, step);
-  if (beside !== null) return actionOf('timerOrCode', subject, location, beside);
-  switch (what) {
-    case 'started':
-      return actionOf('start', ownThread, location);
-    case 'loaded':
-      return actionOf('module', name, null);
-    case 'tracer':
-      return actionOf('tracer', '', null);
-    case 'stopped':
-      return actionOf('stopped', ownThread, null);
-    case 'message':
-      return blocking('blocked') ?? actionOf('message', ownThread, null);
-    case 'ready':
-      return blocking('blocked') ?? actionOf('ready', subject, location);
-    case 'ran':
-      if (row !== null && taskKinds[tasks.kind[slices.task[row.index]]] === 'root' && !isLoadingRecorded(trace, thread))
-        return actionOfTopLevel(trace, row.index, actionOf);
-      return blocking('run') ?? actionOf('run', subject, location);
-    case 'waited':
-      if (row === null) return actionOf('wait', subject, location);
-      if (row.kind === 'event') return actionOf('exit', threadName(trace, threadOfEvent(trace, events.cause[row.index])), null);
-      if (waits.reason[row.index] === reasonCode['Atomics.wait']) return actionOf('sleep', subject, location);
-      return actionOf(isGuess ? 'unknown' : kindOfWait(trace, waits.task[row.index]), subject, location);
-  }
-}
-
-function kindOfWait({ tasks }: Trace, task: TaskIndex): ActionKind {
-  return resourceKinds[tasks.resource[task]] === 'child process' ? 'child' : (waitKinds[taskKinds[tasks.kind[task]]] ?? 'wait');
-}
-
-function waiterOf({ tasks, waits, strings }: Trace, { what, chain, name, thread }: PathStep): LaneIndex | undefined {
-  const task = chain === null || what === 'ran' ? -1 : waits.task[chain.wait];
-  return task >= 0 && tasks.thread[task] === thread && strings[tasks.name[task]] === name ? tasks.lane[task] : undefined;
+function itemOf(trace: Trace, { thread, row }: Pick<Occurrence, 'thread' | 'row'>): StoryItem {
+  return row === null || row.kind === 'span' ? { kind: 'lane', index: trace.threads[thread].lane } : { kind: row.kind, index: row.index };
 }

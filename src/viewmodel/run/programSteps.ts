@@ -3,7 +3,7 @@
 import { blocksOf, threadOfSlice } from '../../analysis/blocks/blocks.ts';
 import { threadHas } from '../../analysis/coverage.ts';
 import { threadName } from '../../analysis/threadNames.ts';
-import { awaitedCall } from '../../layout/calls/labelWaits.ts';
+import { awaitedCall } from '../../analysis/blocks/awaitedCalls.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { lifeOf } from '../../layout/threads/threadLives.ts';
 import { coroutineCodes } from '../../model/codes.ts';
@@ -101,7 +101,7 @@ function* stepsOf(trace: Trace, task: TaskIndex, sinceNs: number, untilNs: numbe
 }
 
 /** Without records of it, loading a module and running its code can't be distinguished until the first top-level `await`. */
-export function actionOfTopLevel(trace: Trace, slice: SliceIndex, actionOf: ActionOf): Action {
+function actionOfTopLevel(trace: Trace, slice: SliceIndex, actionOf: ActionOf): Action {
   return actionOf(trace.slices.previous[slice] < 0 ? 'load' : 'run', threadName(trace, threadOfSlice(trace, slice)), null);
 }
 
@@ -109,7 +109,7 @@ function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action
   const { waits } = trace;
   const source = sourceLocation(trace, waits.source[wait]);
   const call = awaitedCall(trace, wait);
-  if (call !== null) return actionOf('call', call, source);
+  if (call !== null) return actionOf('awaitedCall', call, source);
   return actionOf('await', `${keywordOfWait(trace, wait)}${source === null ? '' : ` ${shortLocation(source)}`}`, source);
 }
 

@@ -68,7 +68,7 @@ function describeRoute(trace: Trace, { spans: requests, ns, parts }: SummedTime)
 
 /** If code has taken the time: the request or test for which it ran longest. */
 function culpritOf(trace: Trace, { longest: { row, fromNs, toNs } }: TimePart): Pick<NonNullable<Route['largest']>, 'culprit'> {
-  if (row.kind !== 'slice') return {};
+  if (row?.kind !== 'slice') return {};
   const span = activityOfSlice(trace, row.index, fromNs, toNs);
   return span < 0 ? {} : { culprit: { span, name: exactNameOf(trace, span) } };
 }

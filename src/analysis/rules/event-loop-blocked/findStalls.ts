@@ -1,9 +1,10 @@
 // Finds stalls, that is callbacks that blocked the event loop, grouped by function.
 
+import { type BlockingCall, mainBlockingCall } from '../../stalls/blockingCalls.ts';
 import { spanCode } from '../../../model/codes.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { runsOf } from '../../../model/trace/runs.ts';
-import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { nameOfSource, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { timeByState } from '../../account/threadStates.ts';
@@ -38,13 +39,15 @@ export interface StallGroup extends Omit<Found, 'message' | 'related'> {
   readonly isOffCpu: boolean;
   /** Empty if no stack was sampled. */
   readonly frames: readonly StallFrame[];
+  /** The synchronous call that has taken most of the longest stall. */
+  readonly call?: BlockingCall;
   /** The package that ran for most of the longest stall; empty if there is none. */
   readonly packageName: string;
   /** Whether other functions have a part in the longest stall. */
   readonly isShared: boolean;
 }
 
-type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames'>;
+type Culprit = Pick<StallGroup, 'id' | 'name' | 'location' | 'frames' | 'call'>;
 
 /** The main scripts of dev servers that compile modules while requests wait. The last one is that of `next dev`. */
 const devServerName = /^(?:vite|nuxt|nuxi|start-server)(?:\.m?js)?(?: |$)/;
@@ -84,11 +87,14 @@ function stallsOf(trace: Trace): readonly Stall[] {
     if (spans.kind[span] !== spanCode.stall || endlessStarts.has(spans.startNs.at(span))) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
     const { cpuWait, blocked, offCpu } = timeByState(trace, spans.thread[span], spans.startNs.at(span), spans.endNs.at(span));
+    // Only the account includes steal time.
+    const waitedNs = Math.max(spans.waitedNs[span], cpuWait);
+    const isMostlyCpuWait = 2 * waitedNs > durationNs;
+    if (isMostlyCpuWait && durationNs - waitedNs < thresholds.noticeableNs.value) continue;
     stalls.push({
       span,
       durationNs,
-      // Only the account includes steal time.
-      waitedNs: Math.max(spans.waitedNs[span], cpuWait),
+      waitedNs,
       asleepNs: blocked + offCpu,
       task: spans.task[span],
       delays: spans.delayed[span] >= 0 || startsRequest(span) || servers.has(spans.thread[span]),
@@ -143,6 +149,13 @@ function culpritOf(
   const callback = tasks.source[task] ? undefined : longCallbackIn(trace, spans.thread[span], spans.startNs.at(span), spans.endNs.at(span));
   const taskName = callback?.name ?? (task < 0 ? '' : strings[tasks.name[task]]);
   const definition = callback?.location ?? (task < 0 ? null : sourceLocation(trace, tasks.source[task]));
+  const call = mainBlockingCall(trace, spans.thread[span], { fromNs: spans.startNs.at(span), toNs: spans.endNs.at(span) });
+  const callLocation = call === undefined ? null : sourceLocation(trace, call.source);
+  if (call !== undefined && callLocation !== null) {
+    const name = nameOfSource(trace, call.source) || taskName;
+    return { id: findingId('stall', callLocation, call.name), name, location: callLocation, frames: [], call };
+  }
+
   const location = frames[0]?.location ?? definition;
   const named = frames.find(({ name }) => name !== '');
   if (named === undefined) return { id: findingId('stall', definition ?? location, taskName), name: taskName, location, frames };

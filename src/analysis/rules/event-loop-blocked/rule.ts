@@ -1,5 +1,6 @@
 // The rule `event-loop-blocked`: code that ran for so long that everything else on its thread had to wait.
 
+import type { BlockingCall } from '../../stalls/blockingCalls.ts';
 import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
 import { isSimulated } from '../../../model/stored/machine.ts';
 import { forAudience } from '../../../model/texts/audience.ts';
@@ -49,12 +50,6 @@ export const eventLoopBlocked: Rule = {
             message: messageOf(found),
             related: relatedOf(trace, found),
             ...adviceFor(found),
-            ...(found.packageName !== '' && {
-              suggestion: translatableText(
-                'Give {0} less work per call, cache its results, or call it in a worker thread.',
-                found.packageName,
-              ),
-            }),
           })),
         ),
 };
@@ -74,9 +69,9 @@ function stallsOfProgram(trace: Trace): readonly StallGroup[] {
 
 const maxSearchedStalls = 5;
 
-function messageOf({ name, frames, packageName, isShared, count, longestNs, totalNs, waitedNs }: StallGroup): TranslatableText {
-  const code = isShared ? translatableText('{0}, together with other code,', subjectOf(name, frames[0])) : subjectOf(name, frames[0]);
-  const subject = packageName === '' ? code : subjectOfPackage(packageName, name, frames);
+function messageOf(group: StallGroup): TranslatableText {
+  const { count, longestNs, totalNs, waitedNs } = group;
+  const subject = subjectOfGroup(group);
   const longest = { ns: longestNs };
   const total = { ns: totalNs };
   const blocked =
@@ -86,6 +81,13 @@ function messageOf({ name, frames, packageName, isShared, count, longestNs, tota
   if (waitedNs < totalNs * thresholds.notableShare.value) return blocked;
   // That need not have made it longer: the code may run until a deadline.
   return translatableText('{0} Its thread waited for a CPU for {1} of that time.', blocked, { ns: waitedNs });
+}
+
+function subjectOfGroup({ name, frames, call, packageName, isShared }: StallGroup): TranslatableText | string {
+  if (call !== undefined) return name === '' ? call.name : translatableText('{0} in {1}', call.name, name);
+  if (packageName !== '') return subjectOfPackage(packageName, name, frames);
+  const code = subjectOf(name, frames[0]);
+  return isShared ? translatableText('{0}, together with other code,', code) : code;
 }
 
 function subjectOfPackage(packageName: string, name: string, frames: readonly StallFrame[]): TranslatableText {
@@ -104,7 +106,15 @@ const offCpuSuggestion = translatableText(
   'The thread was mostly not on a CPU. Look for a synchronous call that waits, such as execSync, or for too many busy threads.',
 );
 
-function adviceFor({ frames: [top], isOffCpu }: StallGroup): Pick<Found, 'suggestion'> {
+const callSuggestions: Readonly<Record<BlockingCall['kind'], TranslatableText>> = {
+  child: translatableText('Start the child process with exec, execFile or spawn, and await its end.'),
+  statement: translatableText('Make the statement faster, for example with an index, or run it in a worker thread.'),
+};
+
+function adviceFor({ frames: [top], isOffCpu, call, packageName }: StallGroup): Pick<Found, 'suggestion'> {
+  if (call !== undefined) return { suggestion: callSuggestions[call.kind] };
+  if (packageName !== '')
+    return { suggestion: translatableText('Give {0} less work per call, cache its results, or call it in a worker thread.', packageName) };
   if (!top?.callee.endsWith('Sync')) return isOffCpu ? { suggestion: offCpuSuggestion } : {};
   return { suggestion: translatableText('Use the asynchronous version of {0}, or move the call to a worker thread.', top.callee) };
 }

@@ -1,0 +1,40 @@
+// Says in one clause where the time of a run went. The terminal, the timeline and the agents' tools all use this clause.
+
+import { withInputsOnPath } from '../analysis/calls/callInputs.ts';
+import type { StepList } from '../analysis/path/stepList.ts';
+import { mainPartOf, type RunTime } from '../analysis/workload/runTime.ts';
+import type { TimePart } from '../analysis/workload/timeParts.ts';
+import { shortLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { isMostlyOffCpu, withOffCpu } from '../text/describeOffCpu.ts';
+import { formatDuration } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+import { actionOfPart } from './actions.ts';
+import { describeOwnShortage } from './cpuShortage.ts';
+
+/** `of which 2.01 s went into waiting for timers in load (app.ts:3)`. Null if nothing has taken enough of `durationNs` to explain it. */
+export function describeMainPart(trace: Trace, { parts, path }: RunTime, durationNs: Nanoseconds): string | null {
+  const shortage = describeOwnShortage(trace, parts);
+  if (shortage !== null) return shortage;
+  const main = mainPartOf(parts, durationNs);
+  return main === undefined ? null : t('of which {0} went into {1}', formatDuration(main.ns), costOfPart(trace, main, path));
+}
+
+/** What the time of a part went into, with its line. With `path`, a call that has taken most of the part is shown with its inputs. */
+export function costOfPart(trace: Trace, part: TimePart, path?: StepList): string {
+  const action = actionOfPart(trace, part);
+  const cost = part.kind === 'run' && isMostlyOffCpu(part) ? t('the code of {0}', action.shortLabel) : action.cost;
+  const withInputs = path === undefined ? cost : withInputsOnPath(trace, cost, part.location, path);
+  return withOffCpuOf(part, part.location === null ? withInputs : `${withInputs} (${shortLocation(part.location)})`);
+}
+
+/** The text of a part in a table, which has its line in another column. */
+export function labelOfPart(trace: Trace, part: TimePart): string {
+  return withOffCpuOf(part, actionOfPart(trace, part).label);
+}
+
+/** The words of a blocking call say already that its thread was blocked. */
+function withOffCpuOf(part: TimePart, text: string): string {
+  return withOffCpu(text, part.kind === 'blockingCall' ? { ns: part.ns, cpuWaitNs: part.cpuWaitNs ?? 0 } : part);
+}
