@@ -1,9 +1,9 @@
 // The story of a run or of a time range: its headline, findings, critical path and messages.
 
-import type { PartState } from '../analysis/workload/partLabels.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.ts';
+import type { PartState } from '../analysis/workload/partLabels.ts';
 import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { ServedKind } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';

@@ -1,9 +1,9 @@
 // The words for each kind of part of time, and for the steps of a program's top level.
 
-import { entryOf } from '../model/entryOf.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { type PartKind, type PartLabel, partStates } from '../analysis/workload/partLabels.ts';
+import { type PartKind, type PartLabel, type PartState, partStates } from '../analysis/workload/partLabels.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
+import { entryOf } from '../model/entryOf.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import { baseName, type SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -18,9 +18,9 @@ interface Wording {
   readonly cost?: string;
 }
 
-const actionStates = { ...partStates, awaitedCall: 'waiting', await: 'waiting' } as const;
+export type ActionKind = PartKind | 'awaitedCall' | 'await';
 
-export type ActionKind = keyof typeof actionStates;
+const actionStates: Readonly<Record<ActionKind, PartState>> = { ...partStates, awaitedCall: 'waiting', await: 'waiting' };
 
 const wordings: Readonly<Record<ActionKind, Wording>> = {
   start: { label: translatable('{0} started up'), short: translatable('start {0}') },
@@ -73,18 +73,38 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     cost: translatable('waiting for child processes in {0}'),
   },
   command: { label: translatable('{0} waited for {1}'), short: '{1}', cost: translatable('waiting for {1} in {0}') },
-  presumedCommand: { label: translatable('{0} waited, probably for {1}'), short: '{1}', cost: translatable('waiting in {0}, probably for {1}') },
+  presumedCommand: {
+    label: translatable('{0} waited, probably for {1}'),
+    short: '{1}',
+    cost: translatable('waiting in {0}, probably for {1}'),
+  },
   call: { label: translatable('{0} waited for {1}'), short: '{1}', cost: translatable('waiting for {1} in {0}') },
-  file: { label: translatable('{0} waited for the file system'), short: translatable('files in {0}'), cost: translatable('waiting for the file system in {0}') },
-  dns: { label: translatable('{0} waited for a DNS lookup'), short: translatable('DNS in {0}'), cost: translatable('waiting for DNS lookups in {0}') },
-  crypto: { label: translatable('{0} waited for node:crypto'), short: translatable('crypto in {0}'), cost: translatable('waiting for node:crypto in {0}') },
+  file: {
+    label: translatable('{0} waited for the file system'),
+    short: translatable('files in {0}'),
+    cost: translatable('waiting for the file system in {0}'),
+  },
+  dns: {
+    label: translatable('{0} waited for a DNS lookup'),
+    short: translatable('DNS in {0}'),
+    cost: translatable('waiting for DNS lookups in {0}'),
+  },
+  crypto: {
+    label: translatable('{0} waited for node:crypto'),
+    short: translatable('crypto in {0}'),
+    cost: translatable('waiting for node:crypto in {0}'),
+  },
   threadPool: {
     label: translatable('{0} waited mostly in the queue of the libuv thread pool'),
     short: translatable('thread pool in {0}'),
     cost: translatable('waiting in {0}, mostly in the queue of the libuv thread pool'),
   },
   queue: { label: translatable('time in the queue {1}'), short: translatable('queue {1}'), cost: translatable('waiting in the queue {1}') },
-  retry: { label: translatable('back-off before a retry in {1}'), short: translatable('retry in {1}'), cost: translatable('backing off before a retry in {1}') },
+  retry: {
+    label: translatable('back-off before a retry in {1}'),
+    short: translatable('retry in {1}'),
+    cost: translatable('backing off before a retry in {1}'),
+  },
   activity: { label: '{1}', short: '{1}', cost: '{1}' },
   package: { label: translatable('{0} ran the package {1}'), short: '{1}', cost: translatable('running the package {1} in {0}') },
   blockingCall: { label: translatable('{0} was blocked in {1}'), short: '{1}', cost: translatable('{1} in {0}') },

@@ -1,8 +1,8 @@
 // Says that a run has lacked CPUs, and why.
 
+import { cpuShortageOf } from '../analysis/account/cpuShortage.ts';
 import { timeByState } from '../analysis/account/threadStates.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { cpuShortageOf } from '../analysis/account/cpuShortage.ts';
 import { sumOfTimes, type Timed } from '../model/trace/offCpu.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { formatCount, formatDuration } from '../text/format.ts';

@@ -1,6 +1,5 @@
 // Says in a sentence or two where the time of a flow went, and why a job or a handler has no known cause.
 
-import { costOfPart } from './mainPart.ts';
 import { activitiesOf } from '../analysis/activities/taskActivities.ts';
 import { causeOfActivity } from '../analysis/attribution/caused.ts';
 import type { Cause } from '../analysis/attribution/handoffs.ts';
@@ -19,6 +18,7 @@ import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translatable } from '../text/translate.ts';
 import { describeOthers } from './flowParts.ts';
 import { describeOpenPart } from './flowState.ts';
+import { costOfPart } from './mainPart.ts';
 
 export function sentencesOnFlow(trace: Trace, parts: readonly FlowPart[]): readonly string[] {
   return [...describeFlowTime(trace, parts), describeMissingCause(trace, parts[0].item.index)].filter(Boolean);
@@ -29,7 +29,12 @@ export function describeFlowTime(trace: Trace, parts: readonly FlowPart[]): read
   const open = describeOpenPart(trace, parts);
   const largest = timeParts.at(0);
   if (largest === undefined || largest.kind === 'unseen') return open === '' ? [] : [open];
-  const spent = t('This flow took {0}, of which {1} went into {2}.', formatDuration(totalNs), formatDuration(largest.ns), costOfPart(trace, largest));
+  const spent = t(
+    'This flow took {0}, of which {1} went into {2}.',
+    formatDuration(totalNs),
+    formatDuration(largest.ns),
+    costOfPart(trace, largest),
+  );
   const isQueued = largest.kind === 'queue' || largest.kind === 'retry';
   const wait = isQueued ? waits.find(({ span }) => span === largest.longest.row?.index) : undefined;
   return [open || spent, ...(wait === undefined ? [] : describeQueueing(trace, wait, open === ''))];

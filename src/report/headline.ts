@@ -9,17 +9,16 @@ import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
 import { threadOfLastRun } from '../analysis/path/criticalPath.ts';
 import { isIdleServer, isServer } from '../analysis/path/endsArbitrarily.ts';
-import { totalTime } from '../model/trace/offCpu.ts';
-import { isStartup } from '../analysis/workload/partLabels.ts';
-import type { RunTime } from '../analysis/workload/runTime.ts';
-import { describeMainPart } from './mainPart.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { verdictOf } from '../analysis/simulation.ts';
 import { ownRunLengthOf } from '../analysis/stopDelay.ts';
+import { isStartup } from '../analysis/workload/partLabels.ts';
+import type { RunTime } from '../analysis/workload/runTime.ts';
 import { servedKinds } from '../model/codes.ts';
 import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import { sumOf } from '../model/sumOf.ts';
+import { totalTime } from '../model/trace/offCpu.ts';
 import { runOf, threadOfEnding } from '../model/trace/runs.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { codeOf, eventKinds, markKinds } from '../model/vocabulary.ts';
@@ -31,6 +30,7 @@ import { countActivities, countOpen, countRequests, countServed, describeCounted
 import { describeOwnShortage } from './cpuShortage.ts';
 import { endingOf } from './ending.ts';
 import { mayNeedInclude } from './extent.ts';
+import { describeMainPart } from './mainPart.ts';
 import { describeEnd, uncaughtError } from './outcome.ts';
 import { describeSimulation } from './simulatedRun.ts';
 
@@ -226,7 +226,8 @@ function explainDuration(trace: Trace, { lead, durationNs }: Duration, time: Run
   const startupNs = totalTime(parts.filter(isStartup));
   const tracerNs = totalTime(parts.filter(({ kind }) => kind === 'tracer'));
   const isMostlyStartup = 2 * startupNs > durationNs;
-  if (isMostlyStartup && 2 * tracerNs > startupNs) return t('{0}, of which {1} was work of the tracer itself', lead, formatDuration(tracerNs));
+  if (isMostlyStartup && 2 * tracerNs > startupNs)
+    return t('{0}, of which {1} was work of the tracer itself', lead, formatDuration(tracerNs));
   if (isMostlyStartup) return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs - tracerNs));
   return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short parts', lead);
 }

@@ -19,11 +19,11 @@ import type { Trace } from '../model/trace/trace.ts';
 import { spanKinds } from '../model/vocabulary.ts';
 import type { ShareRow, ShareTable, Workload } from '../protocol/workload.ts';
 import { countOfKinds } from '../text/countOfKind.ts';
-import { costOfPart, labelOfPart } from './mainPart.ts';
 import { formatCount, formatDuration, formatPercent } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { actionOfPart } from './actions.ts';
 import { countRequests } from './activityCounts.ts';
+import { costOfPart, labelOfPart } from './mainPart.ts';
 import { describePipeline } from './pipelineLoad.ts';
 
 const maxParts = 7;

@@ -49,7 +49,7 @@ export function timeOfFlow(trace: Trace, parts: readonly FlowPart[]): FlowTime {
   const passed = new Set<FlowPart>();
   const startNs = spans.startNs.at(first);
   let untilNs = endNs;
-  for (let part: FlowPart | null = last ?? parts[0]; part !== null && !passed.has(part); ) {
+  for (let part: FlowPart | null = last ?? parts[0]; part !== null && !passed.has(part);) {
     passed.add(part);
     const span: SpanIndex = part.item.index;
     // The time of an outgoing call belongs to the wait of its caller.

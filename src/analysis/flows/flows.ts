@@ -4,12 +4,12 @@ import { handlerCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { hasMixedOutcomes, outcomeOfAttempt } from '../attribution/attempts.ts';
 import { activitiesCausedBy, causeOfActivity, otelSpansBelow } from '../attribution/caused.ts';
 import { type Cause, sendsOfActivity } from '../attribution/handoffs.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { endOfActivity } from '../activities/endOfActivity.ts';
 import { awaitsRetry, isCutOff, isUnfinished, whyNoHandler } from './openParts.ts';
 
 export interface FlowExtent {

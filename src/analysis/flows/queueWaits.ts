@@ -8,10 +8,10 @@ import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { causesOfActivity, previousAttemptOf, queuedSinceNs } from '../attribution/handoffs.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { endOfActivity } from '../activities/endOfActivity.ts';
 
 export interface QueueWait extends TimeRange {
   /** The job or handler that started at its end. */

@@ -131,7 +131,8 @@ export class PathSearch {
     const fromNs = Math.max(this.#fromNs, trace.slices.endNs.at(first));
     if (point.block === first || !isOnlyComputing(trace, thread, { fromNs, toNs: this.#nowNs })) return point;
 
-    const addBreak = (sinceNs: Nanoseconds): void => this.#add('waited', { name: threadName(trace, thread), source: 0 }, thread, null, sinceNs);
+    const addBreak = (sinceNs: Nanoseconds): void =>
+      this.#add('waited', { name: threadName(trace, thread), source: 0 }, thread, null, sinceNs);
     this.#addCode(point.block, trace.slices.startNs.at(point.block));
     this.#addCodeAhead(point.block, fromNs, addBreak);
     addBreak(fromNs);

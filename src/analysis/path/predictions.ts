@@ -32,7 +32,10 @@ export function predictLine(trace: Trace, line: Omit<SourceLocation, 'column'>):
 }
 
 /** Empty for a large trace. @param waits - the parts of the run's critical path that are waits, the longest first */
-export function predictLongestWaits(trace: Trace, waits: readonly { location: SourceLocation | null; ns: Nanoseconds }[]): readonly Prediction[] {
+export function predictLongestWaits(
+  trace: Trace,
+  waits: readonly { location: SourceLocation | null; ns: Nanoseconds }[],
+): readonly Prediction[] {
   if (!canPredictQuickly(trace)) return [];
   const minNs = runLengthOf(trace, threadOfLastRun(trace)) * minPartOfRun;
   const long = waits.filter(({ ns }) => ns >= minNs);

@@ -50,7 +50,8 @@ export class Delays {
     for (const stall of stalls.slice(first, end)) {
       const within = { startNs: Math.max(fromNs, startNs.at(stall)), endNs: Math.min(toNs, endNs.at(stall) || toNs) };
       const step = { what: 'blocked', name: '', location: null, thread, ...within, row: null, chain: null } as const;
-      for (const { label, ...range } of labelTime(trace, step)) this.#parts.add(label, { thread, row: { kind: 'span', index: stall }, ...range });
+      for (const { label, ...range } of labelTime(trace, step))
+        this.#parts.add(label, { thread, row: { kind: 'span', index: stall }, ...range });
       totalNs += within.endNs - within.startNs;
     }
     return totalNs;

@@ -57,7 +57,8 @@ export function labelTime(trace: Trace, step: TimedStep): readonly LabeledTime[]
   const times: LabeledTime[] = [];
   let nowNs = startNs;
   const addCodeUntil = (toNs: number): void => {
-    if (toNs > nowNs) times.push({ label: partLabel(trace, decideLabel(trace, { ...step, startNs: nowNs, endNs: toNs })), fromNs: nowNs, toNs });
+    if (toNs > nowNs)
+      times.push({ label: partLabel(trace, decideLabel(trace, { ...step, startNs: nowNs, endNs: toNs })), fromNs: nowNs, toNs });
   };
   for (const { name, source, fromNs, toNs } of calls) {
     addCodeUntil(fromNs);
@@ -130,18 +131,22 @@ function labelOfBusyThread(trace: Trace, step: TimedStep): NewLabel | undefined 
 
 function labelOfMessage(trace: Trace, { name, thread, row }: TimedStep): NewLabel {
   const isQueued = row?.kind === 'event' && trace.events.detail[row.index] === transportCode.broker;
-  return isQueued ? { kind: 'queue', name: '', location: null, detail: name } : { kind: 'message', name: threadName(trace, thread), location: null };
+  return isQueued
+    ? { kind: 'queue', name: '', location: null, detail: name }
+    : { kind: 'message', name: threadName(trace, thread), location: null };
 }
 
 function labelOfWait(trace: Trace, step: PathStep): NewLabel {
   const { row, location } = step;
   const waiter = { name: functionOf(step), location };
   if (row === null) return { kind: 'wait', ...waiter };
-  if (row.kind === 'event') return { kind: 'exit', name: threadName(trace, threadOfEvent(trace, trace.events.cause[row.index])), location: null };
+  if (row.kind === 'event')
+    return { kind: 'exit', name: threadName(trace, threadOfEvent(trace, trace.events.cause[row.index])), location: null };
   if (trace.waits.reason[row.index] === reasonCode['Atomics.wait']) return { kind: 'sleep', ...waiter };
 
   const command = commandOfStep(trace, step);
-  if (command !== null) return { kind: commandKinds[command.basis], name: location === null ? '' : waiter.name, location, detail: command.name };
+  if (command !== null)
+    return { kind: commandKinds[command.basis], name: location === null ? '' : waiter.name, location, detail: command.name };
   const beside = codeBesideTick(trace, step);
   if (beside !== null) return { kind: 'timerOrCode', ...waiter, detail: beside };
   const callback = callbackThatEnded(trace, row.index);

@@ -9,7 +9,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 export type PartState = 'starting' | 'loading' | 'tracing' | 'running' | 'waiting';
 
 /** The comments say what the `detail` of a label is. */
-export const partStates = {
+const states = {
   start: 'starting',
   /** Imports and top-level code, in a trace that can't tell them apart. */
   load: 'loading',
@@ -51,9 +51,11 @@ export const partStates = {
   /** The request, job or span within a flow, whose time has no further records. */
   activity: 'waiting',
   unseen: 'waiting',
-} as const satisfies Record<string, PartState>;
+} as const;
 
-export type PartKind = keyof typeof partStates;
+export type PartKind = keyof typeof states;
+
+export const partStates: Readonly<Record<PartKind, PartState>> = states;
 
 export interface PartLabel {
   readonly kind: PartKind;

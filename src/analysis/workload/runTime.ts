@@ -1,12 +1,12 @@
 // Divides the time of a run into parts along its critical path, and chooses the part that explains the run.
 
-import { PagedColumn } from '../../model/columns/pagedColumn.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { PagedColumn } from '../../model/columns/pagedColumn.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { nonzeroParts, type OffCpu, totalTime } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { timeByState, offCpuParts } from '../account/threadStates.ts';
+import { offCpuParts, timeByState } from '../account/threadStates.ts';
 import { searchCriticalPath } from '../path/criticalPath.ts';
 import { endsArbitrarily } from '../path/endsArbitrarily.ts';
 import { minPartOfRun } from '../path/mayExplainRun.ts';
@@ -112,7 +112,8 @@ export function* timeOfRun(trace: Trace): Pausable<RunTime> {
 
 /** The part that every report names first. Undefined if no part has taken enough of `durationNs` to explain it. */
 export function mainPartOf(parts: readonly TimePart[], durationNs: Nanoseconds): TimePart | undefined {
-  const isOrdinaryStartup = (part: TimePart): boolean => isStartup(part) && (part.kind === 'start' || part.ns - (part.cpuWaitNs ?? 0) < minNotableStartupNs);
+  const isOrdinaryStartup = (part: TimePart): boolean =>
+    isStartup(part) && (part.kind === 'start' || part.ns - (part.cpuWaitNs ?? 0) < minNotableStartupNs);
   const workNs = durationNs - totalTime(parts.filter(isOrdinaryStartup));
   const largest = parts.find((part) => !isOrdinaryStartup(part));
   if (largest === undefined || workNs < durationNs * minWorkShare) return undefined;

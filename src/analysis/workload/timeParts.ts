@@ -67,7 +67,11 @@ export class TimeParts {
     sum.ns += ns;
     sum.hasManyThreads ||= occurrence.thread !== sum.longest.thread;
     if (lengthOf(occurrence) > lengthOf(sum.longest)) sum.longest = occurrence;
-    if (offCpu !== undefined) sum.offCpu = sumOfTimes([{ ...sum.offCpu, ns: 0 }, { ...offCpu, ns: 0 }]);
+    if (offCpu !== undefined)
+      sum.offCpu = sumOfTimes([
+        { ...sum.offCpu, ns: 0 },
+        { ...offCpu, ns: 0 },
+      ]);
     return sum;
   }
 

@@ -9,13 +9,11 @@ import type { LongWait } from '../../analysis/hangs/longWait.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts';
 import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
-import type { PartLabel } from '../../analysis/workload/partLabels.ts';
-import { mainPartOf, type RunTime } from '../../analysis/workload/runTime.ts';
-import { hasCauseOfEnding } from '../../report/headline.ts';
-import { describeMainPart } from '../../report/mainPart.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
+import type { PartLabel } from '../../analysis/workload/partLabels.ts';
+import { mainPartOf, type RunTime } from '../../analysis/workload/runTime.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
@@ -27,6 +25,8 @@ import type { Nanoseconds } from '../../model/units.ts';
 import type { Workload } from '../../protocol/workload.ts';
 import { describeCpuWait } from '../../report/cpuShortage.ts';
 import { describeExtent, type Extent, extentOf } from '../../report/extent.ts';
+import { hasCauseOfEnding } from '../../report/headline.ts';
+import { describeMainPart } from '../../report/mainPart.ts';
 import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
 import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts';
 import { describeOutcome } from '../../report/outcome.ts';
@@ -36,8 +36,8 @@ import { formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
-import { checkTime, type ReportedStep, type ReportedTime, reportPath } from './timeReport.ts';
 import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
+import { checkTime, type ReportedStep, type ReportedTime, reportPath } from './timeReport.ts';
 import { type FailingSeverity, type Verdict, verdictOf } from './verdict.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
@@ -216,7 +216,12 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     criticalPath: isBrief ? [] : reportPath(run),
     ...(first !== undefined && first.startNs > runStartOf(trace, first.thread) && { isPathCut: true }),
     ...(trace.header.imported && { imported: true }),
-    whatIf: isBrief ? [] : predictLongestWaits(trace, run.parts.filter(({ longest }) => longest.row?.kind === 'wait')),
+    whatIf: isBrief
+      ? []
+      : predictLongestWaits(
+          trace,
+          run.parts.filter(({ longest }) => longest.row?.kind === 'wait'),
+        ),
     ...reportComputed(trace, run.path.length > 0 ? run.path : null),
     ...(memoryGrowth !== null && { memoryGrowth }),
     ...(invariants.length > 0 && { invariants }),

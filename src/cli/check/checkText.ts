@@ -1,7 +1,7 @@
 // The text output of `check`: all findings, the outcome, and the critical path.
 
-import { totalTime } from '../../model/trace/offCpu.ts';
 import type { Prediction } from '../../analysis/path/predictions.ts';
+import { totalTime } from '../../model/trace/offCpu.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { uninstrumentedText } from '../../report/missing.ts';
 import { adviceForWrongResult } from '../../report/valueTexts.ts';
@@ -11,15 +11,7 @@ import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
-import {
-  type CheckReport,
-  caveatsOf,
-  extentOfPath,
-  invariantTexts,
-  isHang,
-  isUndecided,
-  withoutFindings,
-} from './checkReport.ts';
+import { type CheckReport, caveatsOf, extentOfPath, invariantTexts, isHang, isUndecided, withoutFindings } from './checkReport.ts';
 import { computedLines } from './computedReport.ts';
 import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
@@ -81,9 +73,15 @@ function pathSection(report: CheckReport, style: TextStyle): readonly string[] {
   const { time, findings } = report;
   if (time?.of !== 'run' || isHang(report) || findings[0]?.rule === 'keeps-process-open') return [];
   const shown = time.parts.slice(0, maxPathLines);
-  const rows = shown.map(({ ns, label, place }) => [formatDuration(ns), formatPercent(ns / time.ns), printable(label), formatLocation(place, style)]);
+  const rows = shown.map(({ ns, label, place }) => [
+    formatDuration(ns),
+    formatPercent(ns / time.ns),
+    printable(label),
+    formatLocation(place, style),
+  ]);
   const [, ...lines] = tableLines(partColumns, rows, style.width - indent.length);
-  if (time.parts.length > shown.length) lines.push(style.colors.dim(`… and ${formatDuration(time.ns - totalTime(shown))} in smaller parts`));
+  if (time.parts.length > shown.length)
+    lines.push(style.colors.dim(`… and ${formatDuration(time.ns - totalTime(shown))} in smaller parts`));
   const indentedLines = lines.map((line) => indent + line);
   return textSection(indentedLines, style, `Critical path${extentOfPath(report)}`);
 }

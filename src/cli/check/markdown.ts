@@ -75,10 +75,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     .map((each) => predictionText(each, markdownPlace(each.place).trim()))
     .join('');
   const text = addIfRoom(main, whatIf);
-  return joinBlocks(
-    text,
-    markdownSection(`Longest parts of the critical path${extentOfPath(report)}`, partList(report, spaceAfter(text))),
-  );
+  return joinBlocks(text, markdownSection(`Longest parts of the critical path${extentOfPath(report)}`, partList(report, spaceAfter(text))));
 }
 
 function noteLists(report: CheckReport): readonly string[] {

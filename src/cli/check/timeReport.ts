@@ -61,7 +61,8 @@ export function checkTime(trace: Trace, isBrief: boolean): CheckedTime {
   const run = isBrief && !mayExplainRun(trace) ? new RunTime(trace) : withoutPauses(timeOfRun(trace));
   const ofRun = reportTime(trace, 'run', run.parts, mainPartOf(run.parts, trace.header.durationNs));
   if (!isServer(trace)) return { run, time: ofRun, workload: describeWorkload(trace, null) };
-  if (isBrief && trace.slices.count > maxBriefSlices) return { run, time: ofRun, workload: describeServerLoad(trace) ?? describeWorkload(trace, null) };
+  if (isBrief && trace.slices.count > maxBriefSlices)
+    return { run, time: ofRun, workload: describeServerLoad(trace) ?? describeWorkload(trace, null) };
 
   const requests: RequestTime = withoutPauses(timeOfRequests(trace));
   const ofRequests = reportTime(trace, 'requests', requests.parts, requests.parts[0]);
@@ -76,7 +77,12 @@ function reportTime(trace: Trace, of: ReportedTime['of'], parts: readonly TimePa
     place: part.location,
     ns: Math.round(part.ns),
   });
-  return { of, ns: Math.round(totalTime(parts)), main: main === undefined ? null : report(main), parts: parts.slice(0, maxParts).map(report) };
+  return {
+    of,
+    ns: Math.round(totalTime(parts)),
+    main: main === undefined ? null : report(main),
+    parts: parts.slice(0, maxParts).map(report),
+  };
 }
 
 interface JoinedSteps {

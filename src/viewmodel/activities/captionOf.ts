@@ -1,11 +1,11 @@
 // Says in a few words what matters about a request or test: why it has failed, or what has taken most of its time.
 
-import { innermostOpenWait } from '../../analysis/workload/decidingWaits.ts';
 import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { withoutPauses } from '../../analysis/pausable.ts';
 import { timeOfActivities } from '../../analysis/workload/activityTime.ts';
+import { innermostOpenWait } from '../../analysis/workload/decidingWaits.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { textsOfWait } from '../../layout/calls/labelWaits.ts';
 import type { RowCaption } from '../../layout/geometry.ts';

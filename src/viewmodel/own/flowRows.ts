@@ -1,7 +1,7 @@
 // Gives the rows of a waterfall what a flow needs: where each part ran, its result, its waits in queues, and the rows of sends.
 
-import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
+import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { positionOfSend } from '../../analysis/attribution/caused.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import type { Branch } from '../../analysis/attribution/waterfall.ts';

@@ -25,7 +25,12 @@ export function* criticalSteps(trace: Trace, time: RunTime): Generator<ActionSte
 }
 
 export function totalOfPart(trace: Trace, part: TimePart): ActionTotal {
-  return { ...sumOfTimes([part]), action: actionOfPart(trace, part), hue: hueOf(trace, part, part.longest), select: itemOf(trace, part.longest) };
+  return {
+    ...sumOfTimes([part]),
+    action: actionOfPart(trace, part),
+    hue: hueOf(trace, part, part.longest),
+    select: itemOf(trace, part.longest),
+  };
 }
 
 /** Whether a step is drawn on one of the lanes, or is named after a function of theirs that waited for it. */

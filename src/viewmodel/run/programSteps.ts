@@ -1,9 +1,9 @@
 // What the program ran and awaited at its top level, including a function such as `main` that does all the work.
 
+import { awaitedCall } from '../../analysis/blocks/awaitedCalls.ts';
 import { blocksOf, threadOfSlice } from '../../analysis/blocks/blocks.ts';
 import { threadHas } from '../../analysis/coverage.ts';
 import { threadName } from '../../analysis/threadNames.ts';
-import { awaitedCall } from '../../analysis/blocks/awaitedCalls.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { lifeOf } from '../../layout/threads/threadLives.ts';
 import { coroutineCodes } from '../../model/codes.ts';

@@ -1,9 +1,9 @@
 // The waits between steps: for what each call waits, and from when it is ready in which queue.
 
+import { awaitedText } from '../../analysis/blocks/awaitedCalls.ts';
 import { sourceOfCall, timeOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { isJobQueue, queueAfter } from '../../analysis/steps/queues.ts';
-import { awaitedText } from '../../analysis/blocks/awaitedCalls.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { ShownWait } from '../../layout/steps/stepPicture.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';

@@ -1,6 +1,5 @@
 // Finds stalls, that is callbacks that blocked the event loop, grouped by function.
 
-import { type BlockingCall, mainBlockingCall } from '../../stalls/blockingCalls.ts';
 import { spanCode } from '../../../model/codes.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { runsOf } from '../../../model/trace/runs.ts';
@@ -12,6 +11,7 @@ import { hasTests } from '../../activities/tests.ts';
 import { runHas, threadHas, traceHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
+import { type BlockingCall, mainBlockingCall } from '../../stalls/blockingCalls.ts';
 import { createFrameFinder, isSharedStall, packageOfStall, type StallFrame } from '../../stalls/stallFrames.ts';
 import { longCallbackIn } from '../../time/longCallbacks.ts';
 import { thresholds } from './thresholds.ts';

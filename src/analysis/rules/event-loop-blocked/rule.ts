@@ -1,6 +1,5 @@
 // The rule `event-loop-blocked`: code that ran for so long that everything else on its thread had to wait.
 
-import type { BlockingCall } from '../../stalls/blockingCalls.ts';
 import type { EndlessStall } from '../../../model/contract/stackSamples.ts';
 import { isSimulated } from '../../../model/stored/machine.ts';
 import { forAudience } from '../../../model/texts/audience.ts';
@@ -20,6 +19,7 @@ import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
+import type { BlockingCall } from '../../stalls/blockingCalls.ts';
 import type { StallFrame } from '../../stalls/stallFrames.ts';
 import { endlessStallOf, reachesEnd } from '../../traceEnd.ts';
 import { findStalls, type StallGroup } from './findStalls.ts';

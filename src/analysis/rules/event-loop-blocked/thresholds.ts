@@ -7,7 +7,10 @@ export const thresholds: Thresholds<
   'minStallNs' | 'noticeableNs' | 'minEndlessNs' | 'minSuspiciousNs' | 'notableShare' | 'minRounds' | 'minStartNs' | 'maxRoundNs'
 > = {
   minStallNs: duration(defaultThresholds.stallNs, 'A callback that takes this long is a stall, as a long task is in browsers.'),
-  noticeableNs: duration(200e6, 'A stall of at least this length is a warning, because users notice the delay. A stall that mostly waited for a CPU counts only if its code took this long.'),
+  noticeableNs: duration(
+    200e6,
+    'A stall of at least this length is a warning, because users notice the delay. A stall that mostly waited for a CPU counts only if its code took this long.',
+  ),
   minEndlessNs: duration(
     500e6,
     'A stall that lasts until its process is killed is reported only if it took at least this long. A shorter one may have been about to end.',
