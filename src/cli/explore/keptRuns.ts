@@ -1,13 +1,11 @@
-// Runs schedules with a kept test runner or a warm process, and lets a failure count only once it has replayed in a fresh one.
+// Runs the schedules of a search with delays in a kept test runner or a warm process, as long as their failures are confirmed.
 
-import { classifyRun } from '../../explore/run.ts';
 import type { CommandRun, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
-import { entryOf } from '../../model/entryOf.ts';
 import type { Plan } from '../../model/schedule/contract.ts';
 import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import { WarmRuns } from './warmRuns.ts';
+import { Confirmations } from './confirmations.ts';
 
 type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay' | 'keptKind' | 'servers'>;
 
@@ -16,31 +14,27 @@ const minWarmRuns = 8;
 
 export class KeptRuns {
   readonly #command: Command;
-  readonly #usualErrors: () => readonly string[];
-  /** By the signature of a failure: whether a fresh runner has repeated it. */
-  readonly #confirmations = new Map<string, Promise<boolean>>();
+  readonly #confirmations: Confirmations;
   readonly #replayed = new WeakSet<Schedule>();
-  readonly #warm = new WarmRuns();
   readonly #isShort: boolean;
   #runs = 0;
   #mayKeep = true;
-  #hasDroppedFailure = false;
 
   constructor(command: Command, usualErrors: () => readonly string[], maxRuns: number | null = null) {
     this.#isShort = command.keptKind === 'program' && maxRuns !== null && maxRuns < minWarmRuns;
     this.#command = command;
-    this.#usualErrors = usualErrors;
+    this.#confirmations = new Confirmations(usualErrors);
   }
 
   /** The cause of a dropped failure may be chance, and not the runner. */
   get doubts(): readonly TranslatableText[] {
-    if (!this.#hasDroppedFailure) return [];
+    if (!this.#confirmations.hasDroppedFailure) return [];
     return [translatableText('A run failed in a reused Vitest process, but not in a new one, so that failure was not counted.')];
   }
 
   /** Why the program's process was not kept. */
   get obstacle(): Obstacle | undefined {
-    return this.#warm.obstacle;
+    return this.#confirmations.obstacle;
   }
 
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
@@ -61,25 +55,13 @@ export class KeptRuns {
   /** A run that does not count is repeated, and from then on each run gets a fresh runner. */
   async #preferKept(start: (keepsRunner: boolean) => Promise<CommandRun>): Promise<ScheduledRun> {
     const run = await start(this.#mayKeep && this.obstacle === undefined);
-    if (run.isWarm || run.obstacle) this.#warm.note(run);
-    if (run.isWarm && run.ended !== 0) return (await this.#warm.confirm(run, () => this.#command.replay(run.schedule))) ?? start(false);
-    if (!run.hasKeptRunner) return run;
-    if (!run.isUnlikeFresh) {
-      if (await this.#counts(run)) return run;
-      this.#hasDroppedFailure = true;
-    }
+    if (run.isWarm || run.obstacle) this.#confirmations.note(run);
+    const isTrusted = run.isWarm ? run.ended === 0 : !run.hasKeptRunner;
+    if (isTrusted) return run;
+    const confirmed = run.isUnlikeFresh ? null : await this.#confirmations.confirm(run, () => this.#command.replay(run.schedule));
+    if (confirmed !== null) return confirmed;
 
     this.#mayKeep = false;
     return start(false);
-  }
-
-  async #counts(run: ScheduledRun): Promise<boolean> {
-    const signature = this.#signatureOf(run);
-    if (signature === undefined) return true;
-    return entryOf(this.#confirmations, signature, async () => this.#signatureOf(await this.#command.replay(run.schedule)) === signature);
-  }
-
-  #signatureOf(run: ScheduledRun): string | undefined {
-    return classifyRun(run, this.#usualErrors()).failure?.signature;
   }
 }

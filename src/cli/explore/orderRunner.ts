@@ -4,8 +4,8 @@ import type { ChoosingRunner } from '../../explore/orders/allOrders.ts';
 import { type ChoicePlan, planOfChoices } from '../../model/schedule/choices.ts';
 import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import { areAlike, Confirmations } from './confirmations.ts';
 import { runFirst, type Session } from './session.ts';
-import { areAlike, WarmRuns } from './warmRuns.ts';
 
 /** A run in a warm process has differed from its repetition, so no earlier result of the search can be trusted. */
 export class WarmRunDiffers extends Error {}
@@ -17,7 +17,7 @@ const minRuns = 3;
 
 export class OrderRunner implements ChoosingRunner {
   readonly #session: Session;
-  readonly #warm = new WarmRuns();
+  readonly #confirmations = new Confirmations();
   /** It has had a new process. */
   #first: ScheduledRun | undefined;
   #runs = 0;
@@ -29,7 +29,7 @@ export class OrderRunner implements ChoosingRunner {
   }
 
   get obstacle(): Obstacle | undefined {
-    return this.#warm.obstacle;
+    return this.#confirmations.obstacle;
   }
 
   get isWarm(): boolean {
@@ -54,22 +54,22 @@ export class OrderRunner implements ChoosingRunner {
     if (!this.isWarm || this.#first === undefined || this.#warmRuns === this.#checkedRuns) return;
     this.#checkedRuns = this.#warmRuns;
     const again = await command.chooseKeepingProcess(request.seed, planOfChoices(this.#first.choices));
-    this.#warm.note(again);
+    this.#confirmations.note(again);
     if (!again.isWarm || areAlike(again, this.#first)) return;
-    this.#warm.obstacle = ['otherResult', ''];
+    this.#confirmations.obstacle = ['otherResult', ''];
     throw new WarmRunDiffers();
   }
 
   async #chooseWarm(plan: ChoicePlan): Promise<ScheduledRun> {
     const { command, request } = this.#session;
     const run = this.#checkThreads(await command.chooseKeepingProcess(request.seed, plan));
-    this.#warm.note(run);
+    this.#confirmations.note(run);
     if (++this.#warmRuns % runsBetweenChecks === 1) await this.checkFirstOrder();
 
     const mayHaveDeadlock = run.ended !== 'timeLimit' && run.waitingLines!.length > 0;
     const repeat = (): Promise<ScheduledRun> => this.#chooseFresh(planOfChoices(run.choices));
     if (!run.isWarm) return mayHaveDeadlock ? repeat() : run;
-    const confirmed = run.ended !== 0 || mayHaveDeadlock ? await this.#warm.confirm(run, repeat) : run;
+    const confirmed = run.ended !== 0 || mayHaveDeadlock ? await this.#confirmations.confirm(run, repeat) : run;
     if (confirmed === null) throw new WarmRunDiffers();
     return confirmed;
   }
