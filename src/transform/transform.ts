@@ -35,7 +35,7 @@ import { addAccessProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
 import { StatementProbes } from './sharedState/statementProbes.ts';
-import { planStateProbes } from './state/followedState.ts';
+import { planChosenStateProbes } from './state/chosenState.ts';
 import { planSpelledStateProbes } from './state/spelledState.ts';
 import { findStreamStages } from './streamStages.ts';
 import { existsAtRuntime } from './structure.ts';
@@ -117,7 +117,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   optional('the file watchers', () => planWatchProbes(walk));
   optional('the stored promises', () => planKeptPromiseProbes(walk));
   optional('the senders of messages', () => planLateSendProbes(walk));
-  optional('the variables of --node-state', () => planStateProbes(stateFields, walk));
+  optional('the variables of --node-state', () => planChosenStateProbes(stateFields, walk));
   if (request.findsStates) optional('the states of nodes', () => planSpelledStateProbes(walk));
   // Under a debugger, each of these probes would be a stop.
   if (!isDebugged && !request.isOfPackage) optional('the errors', () => planErrorProbes(walk));

@@ -26,33 +26,25 @@ const dutyProbes = ['callbackSkipped', 'callbackCalled', 'flagLeft', 'flagTested
 const continuationProbes = ['continuationPassed', 'continuationCalled', 'stepCompleted'] as const;
 export type DutyProbe = (typeof dutyProbes | typeof continuationProbes)[number];
 
-/** See transform/state/spelledState.ts. */
-const spelledProbes = ['spelledAssigned', 'spelledConstant', 'spelledFile'] as const;
+/** See tracer/features/nodes/stateFollower.ts, which relies on their order. */
+const stateProbes = ['stateAssigned', 'stateConstant', 'stateFile'] as const;
+export type StateProbe = (typeof stateProbes)[number];
 
 export type FactProbe =
-  | (typeof lockProbes | typeof obstacleProbes)[number]
-  | DutyProbe
-  | 'listenerPassed'
-  | 'stateAssigned'
-  | 'stateConstant'
-  | 'senderCalled'
-  | 'senderResumed'
-  | (typeof spelledProbes)[number];
+  (typeof lockProbes | typeof obstacleProbes)[number] | DutyProbe | 'listenerPassed' | 'senderCalled' | 'senderResumed' | StateProbe;
 export const factProbes: readonly FactProbe[] = [
   ...lockProbes,
   ...obstacleProbes,
   ...dutyProbes,
   'listenerPassed',
-  'stateAssigned',
-  'stateConstant',
   'senderCalled',
   'senderResumed',
   ...continuationProbes,
-  ...spelledProbes,
+  ...stateProbes,
 ];
 
 /**
- * What the probe `stateAssigned` knows about the object or variable that has the field.
+ * What the probe of an assignment to a field of `--node-state` knows about the object or variable that has the field.
  * - `holder`: it has the state. `newHolder`: it also takes the place of an earlier one.
  * - `alias`: it is reached through a parameter or a local variable, and counts only if it is the known holder.
  * - `onlyAlias`: as `alias`, in a file that assigns in no other way. It has the state unless a `holder` exists.

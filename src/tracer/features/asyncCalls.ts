@@ -15,10 +15,11 @@ import { callStackOf, withInstances } from './instances/installInstances.ts';
 import { createHandlerProbe } from './messages/handlerProbe.ts';
 import { listenersOf } from './messages/listeners.ts';
 import { withLateSenders } from './messages/names/naming.ts';
-import { followState } from './nodes/followState.ts';
+import { createChosenStates } from './nodes/chosenStates.ts';
 import { annotationsOf } from './nodes/installAnnotations.ts';
 import type { StateSink } from './nodes/instanceStates.ts';
 import { spelledStatesOf } from './nodes/spelledStates.ts';
+import { followStates } from './nodes/stateFollower.ts';
 import { createFullProbes } from './probes/fullProbes.ts';
 import { createLevelProbes } from './probes/levelProbes.ts';
 import { installProbes } from './probes/probes.ts';
@@ -71,20 +72,26 @@ export const asyncCalls: Feature = {
 
 /** One probe carries the facts of locks, obstacles, senders, listeners and followed states. */
 function createFactProbe(tracer: Tracer, ofLocks: LockProbe): LockProbe {
-  const { contract, recorder, resources, link } = tracer;
+  const { contract, resources, link } = tracer;
   const facts = listenersOf(tracer).extendProbe(withLateSenders(withObstacles(ofLocks, tracer), tracer));
-  const spelled = spelledStatesOf(tracer);
-  resources.betweenCallbacks = spelled?.readAgain;
-  if (!contract.stateFields) return spelled?.extendProbe(facts) ?? facts;
-  const sink: StateSink = {
+  const policy = contract.stateFields
+    ? createChosenStates(contract.stateFields, stateSinkOf(tracer), callStackOf(tracer))
+    : spelledStatesOf(tracer);
+  if (policy === undefined) return facts;
+  const { probe, readAgain } = followStates(facts, policy);
+  resources.betweenCallbacks = readAgain;
+  // A simulation checks only chosen states.
+  if (link !== undefined && contract.stateFields) link.readState = readAgain;
+  return probe;
+}
+
+function stateSinkOf(tracer: Tracer): StateSink {
+  const { recorder, link } = tracer;
+  return {
     change(change, node) {
       annotationsOf(tracer)?.follow(change, node);
       link?.onState?.(change.fields, node, change.names);
     },
     note: (text) => recorder.note(text),
   };
-  const { probe, readAgain } = followState(facts, contract.stateFields, sink, callStackOf(tracer));
-  resources.betweenCallbacks = readAgain;
-  if (link !== undefined) link.readState = readAgain;
-  return probe;
 }

@@ -7,15 +7,11 @@ import { is, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import type { AssignedNames } from './assignedNames.ts';
-import { isInConstructor, isState, mayBeObject } from './followedState.ts';
 import { type Choice, choicesOf } from './spelledValues.ts';
-import { findWrites, isSameTarget, keyOf, lastName, targetOf, type Write } from './writes.ts';
+import type { StateWrite } from './stateProbes.ts';
+import { findWrites, isInConstructor, isSameTarget, isState, keyOf, lastName, mayBeObject, targetOf, type Write } from './writes.ts';
 
-export interface SpelledWrite {
-  readonly write: Write;
-  readonly field: string;
-  /** Whether it assigns the object that has the field. */
-  readonly isWhole: boolean;
+export interface SpelledWrite extends StateWrite {
   readonly choices: readonly Choice[];
 }
 

@@ -4,7 +4,8 @@ import { bindingOf } from '../scopes.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
-import { targetOf } from './writes.ts';
+import { constantAt } from './stateProbes.ts';
+import { type Target, targetOf } from './writes.ts';
 
 /**
  * One branch of a value.
@@ -20,9 +21,7 @@ export interface Choice {
   readonly text: string;
 }
 
-/** The comment that compilers leave after the value of a `const enum`. */
-export const inlinedMember: RegExp = /^ \/\* (?:[\w$]+\.)*([A-Z][\w$]*) \*\//;
-/** Of variables that lead to each other. */
+/** A value is followed through at most this many local constants. */
 const maxDepth = 3;
 
 /** Both branches of a conditional, and what a local `const` stands for. */
@@ -38,7 +37,7 @@ export function choicesOf(wrapped: IndexedPath, walk: Walk, depth: number = 0): 
   if (node.type === 'BooleanLiteral') return as('flag');
   if (node.type === 'NullLiteral' || (is(node, 'Identifier') && node.name === 'undefined')) return as('empty');
   if (is(node, 'NumericLiteral')) {
-    const member = inlinedMember.exec(walk.source.slice(node.end, node.end + 100))?.[1];
+    const member = constantAt(node, walk)?.root;
     return as(member ? 'constant' : 'data', member);
   }
   if (node.type === 'TemplateLiteral') {
@@ -52,12 +51,16 @@ export function choicesOf(wrapped: IndexedPath, walk: Walk, depth: number = 0): 
   const name = keys.at(-1) ?? root;
   const scope = root === 'this' ? undefined : (bindingOf(root, path)?.scope as IndexedPath | undefined);
   const isOfFile = root !== 'this' && scope?.owner === undefined && !isFunction(scope?.node ?? node);
-  const hasCapital = [root, ...keys].slice(-2).some((each) => /^[A-Z]/.test(each));
-  if (hasCapital || (isOfFile && keys.length > 0 && root !== 'process')) return as('constant', name);
+  if (hasCapital(target) || (isOfFile && keys.length > 0 && root !== 'process')) return as('constant', name);
   if (keys.length > 0 || scope === undefined) return as('data');
   if (isFunction(scope.node) && scope.node.params.some((each) => is(each, 'Identifier') && each.name === root)) return as('passed');
   const value = depth < maxDepth ? constantValueOf(root, scope) : undefined;
   return value === undefined ? as('data') : choicesOf(value, walk, depth + 1);
+}
+
+/** Whether the last name or its group starts with a capital, as in `LEADER` and `Role.leader`. */
+export function hasCapital({ root, keys }: Target): boolean {
+  return [root, ...keys].slice(-2).some((name) => /^[A-Z]/.test(name));
 }
 
 /** The value of `const name = …` among the statements of a block. */

@@ -1,8 +1,10 @@
-// Lists the assignments of a file to variables and fields, each with the scope of its target.
+// Lists the assignments of a file to variables and fields, and decides which of them can keep a state.
 
+import { boundNames } from '../declarations.ts';
+import { replacesExports } from '../exportForms.ts';
 import { isPrivateField } from '../operands.ts';
 import { closest, type Path } from '../paths.ts';
-import { canRead } from '../probePlaces.ts';
+import { canRead, takesName } from '../probePlaces.ts';
 import { bindingOf } from '../scopes.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
@@ -98,4 +100,34 @@ export function isSameTarget(one: Write, other: Write): boolean {
 
 export function lastName({ root, keys }: Target): string {
   return (keys.at(-1) ?? root).replace('#', '');
+}
+
+/** Also false if no probe may stand around the value. */
+export function mayBeObject({ node, value }: Write): boolean {
+  return value !== undefined && !takesName(value) && !replacesExports(node) && !/Literal|Binary|Unary|Array/.test(unwrap(value).type);
+}
+
+export function isState(write: Write, writes: readonly Write[], program: Node): boolean {
+  if (write.root !== 'this') return outlivesCall(write, writes, program);
+  // A field that only a constructor sets is that of a record.
+  return writes.some((other) => isSameTarget(other, write) && !isInConstructor(other));
+}
+
+/** A variable of the file, or one that an inner function writes to. A parameter is what a caller has passed, such as a peer. */
+export function outlivesCall(write: Write, writes: readonly Write[], program: Node): boolean {
+  if (write.scope === undefined || write.scope === program) return write.scope === program || write.keys.length > 0;
+  const ofRoot = writes.filter(({ root, scope }) => root === write.root && scope === write.scope);
+  const isParameter = isFunction(write.scope) && write.scope.params.flatMap(boundNames).includes(write.root);
+  return !isParameter && ofRoot.some(({ path }) => closest(path, isFunction)?.node !== write.scope);
+}
+
+export function isInConstructor({ path, isDeclaration }: Write): boolean {
+  const { node } = closest(path, isFunction) ?? path;
+  return isDeclaration || (isFunction(node) && (node.kind === 'constructor' || /^[A-Z]/.test(node.id?.name ?? '')));
+}
+
+/** The class or the object that has the field. */
+export function ownerName({ root, keys, scope }: Write): string {
+  if (root === 'this' && keys.length === 1) return is(scope, 'ClassDeclaration', 'ClassExpression') ? (scope.id?.name ?? '') : '';
+  return keys.length === 0 ? '' : lastName({ root, keys: keys.slice(0, -1) });
 }

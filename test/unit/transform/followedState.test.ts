@@ -3,17 +3,19 @@
 import { expect, it } from 'vitest';
 import { readRecordingOptions } from '../../../src/host/options/readRecording.ts';
 import { runtimeGlobal } from '../../../src/model/contract/launch.ts';
-import { followState } from '../../../src/tracer/features/nodes/followState.ts';
+import { createChosenStates } from '../../../src/tracer/features/nodes/chosenStates.ts';
+import { followStates } from '../../../src/tracer/features/nodes/stateFollower.ts';
 import { instrument } from './instrument.ts';
 
 /** The values of the states, and `note` for each note. */
 function statesOf(source: string, option = 'role', showsNotes = false): string {
   const found: string[] = [];
   const stateFields = option.split(',');
-  const { probe: l, readAgain } = followState((_site, _kind, operands) => operands, stateFields, {
+  const policy = createChosenStates(stateFields, {
     change: ({ fields, names }) => found.push(Object.values({ ...fields, ...names }).join('/')),
     note: (text) => found.push(showsNotes ? text : 'note'),
   });
+  const { probe: l, readAgain } = followStates((_site, _kind, operands) => operands, policy);
   new Function(runtimeGlobal, instrument(source, { format: 'commonjs', typescript: false, stateFields }))({ l });
   readAgain();
   return found.join(' ');

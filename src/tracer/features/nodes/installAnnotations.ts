@@ -6,8 +6,8 @@ import { dataProperty } from '../../base/properties.ts';
 import { hasRoom } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
+import type { StateChange } from './nodeFields.ts';
 import { depthOf, malformed, maxStateFields, type Published, readAnnotation } from './readAnnotation.ts';
-import type { StateChange } from './stateFollower.ts';
 
 const { assign, create, keys } = Object;
 const { stringify } = JSON;

@@ -5,9 +5,9 @@ import type { CallStack } from '../instances/callStack.ts';
 import { findOwner } from '../instances/construction.ts';
 import { Frame, noFacts } from '../instances/frame.ts';
 import { type Instance, unknownNode } from '../instances/instance.ts';
-import type { Assignment } from './followedField.ts';
-import { type StateChange, StateFollower } from './stateFollower.ts';
-import type { StateValues } from './stateValues.ts';
+import type { Assignment } from './chosenField.ts';
+import type { ChosenValues } from './chosenValues.ts';
+import { NodeFields, type StateChange } from './nodeFields.ts';
 
 export interface StateSink {
   /** `node`: the name of an instance; empty for the thread. */
@@ -17,7 +17,7 @@ export interface StateSink {
 
 interface Member {
   readonly node: Instance;
-  readonly follower: StateFollower;
+  readonly fields: NodeFields;
   /** Its state while it has no name, which its constructor may still give it. */
   early: StateChange | undefined;
   hasRun: boolean;
@@ -28,7 +28,7 @@ const maxAlwaysRead = 16;
 
 export class InstanceStates {
   readonly #stack: CallStack;
-  readonly #fields: readonly StateValues[];
+  readonly #fields: readonly ChosenValues[];
   readonly #sink: StateSink;
   readonly #members = new SafeWeakMap<Instance, Member>();
   /** By object that holds a field. */
@@ -36,13 +36,13 @@ export class InstanceStates {
   #haveRun: Member[] = [];
   #count = 0;
 
-  constructor(stack: CallStack, fields: readonly StateValues[], sink: StateSink) {
+  constructor(stack: CallStack, fields: readonly ChosenValues[], sink: StateSink) {
     this.#stack = stack;
     this.#fields = fields;
     this.#sink = sink;
     stack.parts.deliveries.onNamed = (node, site) => this.#start(node, site);
     stack.parts.deliveries.onActive = (node) => {
-      if (node.name !== '') this.#use(node).follower.readAgain();
+      if (node.name !== '') this.#use(node).fields.readAgain();
     };
   }
 
@@ -55,7 +55,7 @@ export class InstanceStates {
     if (holder !== 'variable' && claim !== 'alias' && claim !== 'madeLocally') this.#keepers.set(holder, node);
     // An instance without a constructor has no end of its creation.
     if (top.owner === node && !top.isSetup) parts.deliveries.nameOf(node);
-    this.#use(node).follower.assign(assignment, parts.owners.instanceOf(holder) === node);
+    this.#use(node).fields.assign(assignment, parts.owners.instanceOf(holder) === node);
     return true;
   }
 
@@ -65,7 +65,7 @@ export class InstanceStates {
     for (let at = 0; at < members.length; at++) {
       const member = members[at]!;
       this.#stack.parts.deliveries.nameOf(member.node);
-      member.follower.readAgain();
+      member.fields.readAgain();
       member.hasRun = keepsAll;
     }
     if (!keepsAll) this.#haveRun = [];
@@ -86,10 +86,10 @@ export class InstanceStates {
   }
 
   #start(node: Instance, site: number): void {
-    const { follower, early } = this.#use(node);
+    const { fields, early } = this.#use(node);
     if (early !== undefined) this.#sink.change(early, node.name);
-    follower.adopt(node.self?.deref(), node.className, site);
-    follower.readAgain();
+    fields.adopt(node.self?.deref(), node.className, site);
+    fields.readAgain();
     node.advance();
   }
 
@@ -101,7 +101,7 @@ export class InstanceStates {
   }
 
   #add(node: Instance): Member {
-    const follower = new StateFollower(this.#fields, {
+    const fields = new NodeFields(this.#fields, {
       change: (change) => {
         node.advance();
         if (node.name === '') member.early = change;
@@ -113,7 +113,7 @@ export class InstanceStates {
         return peer?.label || peer?.name;
       },
     });
-    const member: Member = { node, follower, early: undefined, hasRun: false };
+    const member: Member = { node, fields, early: undefined, hasRun: false };
     this.#members.set(node, member);
     this.#count++;
     return member;

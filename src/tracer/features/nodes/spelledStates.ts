@@ -1,14 +1,12 @@
-// Records the states that the source spells, in a run without `--node-state`: see transform/state/spelledPlaces.ts.
+// The policy of `stateFollower.ts` without `--node-state`: records the states that the source spells, which spelledPlaces.ts has found.
 //
-// A place is a variable, or a field of one class or object, such as `Node.role`. A holder is one object or variable that has it.
-// The reader decides which places are bands, and which node each holder belongs to. A place ends at its first value that the source does
-// not spell, at too many holders, or if it changes too fast. Its probes then do nothing.
+// A place is a variable, or a field of one class or object, such as `Node.role`. It can have several holders, and `addSpelledStates.ts`
+// later decides which node each belongs to. A place ends at its first value that the source does not spell, at too many holders, or if it
+// changes too fast. Its probes then become idle.
 
 import { attempt } from '../../../model/attempt.ts';
-import { factProbes } from '../../../model/source/factProbes.ts';
 import { maxSeenFields, type SpelledStep } from '../../../model/trace/nodes.ts';
 import { Budget } from '../../base/budget.ts';
-import { guarded } from '../../base/guard.ts';
 import { createObject, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -16,21 +14,19 @@ import { shared, type Tracer } from '../../sources/feature.ts';
 import type { Spelling } from '../messages/names/nameTexts.ts';
 import { namesOf } from '../messages/names/naming.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
-import type { LockProbe } from '../synchronization/lockProbe.ts';
-import { hasField, readField } from './followedField.ts';
 import { SpelledValues } from './spelledValues.ts';
+import {
+  type AssignedOperands,
+  type ConstantOperands,
+  hasField,
+  readField,
+  readHolder,
+  readValue,
+  type StatePolicy,
+} from './stateFollower.ts';
 
-/** As `StateOperands`. `keeper`: the variable or object that has the holder, if the assignment replaces the holder or is to a variable. */
-type AssignedOperands = readonly [
-  result: unknown,
-  field: string,
-  holder: Operand | 'result' | 'variable',
-  value: Operand | 'result' | 'field',
-  owner: string,
-  keeper: unknown,
-  isLiteral: boolean,
-];
-type ConstantOperands = readonly [value: unknown, field: string, name: string, group: Operand];
+/** `keeper` is the variable or object that has the holder, if the assignment replaces the holder or is to a variable. */
+type AssignedFacts = [owner: string, keeper: unknown, isLiteral: boolean];
 /** An object in a variable of the file, which may not be initialized yet. */
 type FileObject = readonly [field: string, owner: string, read: () => Operand];
 type FileOperands = readonly [result: null, objects: readonly FileObject[], flags: string, counters: string];
@@ -63,15 +59,11 @@ interface Holder {
 
 /** More objects with a field are records, and no nodes. */
 const maxHolders = 16;
-/** Of a thread. */
+/** A thread keeps at most this many holders. */
 const maxAllHolders = 256;
 const readingsAmongNodes = new Budget(20_000, 1e5);
 /** The only thread of a run has bands only if its trace is merged with others. */
 const readingsAlone = new Budget(2000, 2e6);
-const assignedCode = factProbes.indexOf('spelledAssigned');
-const fileCode = factProbes.indexOf('spelledFile');
-// Captured at startup, because the program may replace it.
-const Bytes = Uint8Array;
 
 export const spelledStatesOf: (tracer: Tracer) => SpelledStates | undefined = shared((tracer) => {
   const { recorder, contract, launch } = tracer;
@@ -81,7 +73,7 @@ export const spelledStatesOf: (tracer: Tracer) => SpelledStates | undefined = sh
   return names && new SpelledStates(recorder, names.spelling, contract.scheduler !== undefined, isAlone);
 });
 
-class SpelledStates {
+class SpelledStates implements StatePolicy {
   readonly #recorder: Recorder;
   readonly #spelling: Spelling;
   /** Each reading of the clock advances that of a simulation. */
@@ -91,8 +83,6 @@ class SpelledStates {
   /** Reading one holder again takes about a microsecond. */
   #readings: Budget;
   #fileObjects: FileObject[] = [];
-  /** By site: 1 if its probe has nothing more to tell. It may be in a hot loop, as in a parser. */
-  #idleSites = new Bytes(0);
   #offers = 0;
 
   constructor(recorder: Recorder, spelling: Spelling, isSimulated: boolean, isAlone: boolean) {
@@ -107,25 +97,9 @@ class SpelledStates {
     this.#readings = readingsAmongNodes;
   };
 
-  /** Extends the probe `l` by `spelledAssigned`, `spelledConstant` and `spelledFile`. */
-  extendProbe(other: LockProbe): LockProbe {
-    const take = (site: number, code: number, operands: readonly unknown[]): void => {
-      if (code === assignedCode) this.#assign(site, operands as AssignedOperands);
-      else if (code === fileCode) this.#noteFile(operands as FileOperands);
-      else this.#noteConstant(site, operands as ConstantOperands);
-    };
-    return (site, code, operands) => {
-      if (code < assignedCode || code > fileCode) return other(site, code, operands);
-      if (this.#idleSites[site] !== 1) guarded('nodes', take, site, code, operands);
-      return operands;
-    };
+  shouldReadAgain(): boolean {
+    return this.#holders.length + this.#fileObjects.length > 0 && this.#readings.hasRoom(this.#recorder.clock.time);
   }
-
-  /** To be called after each callback. Finds the changes without a probe, such as those of `Object.assign` or of another file. */
-  readonly readAgain = (): void => {
-    if (this.#holders.length + this.#fileObjects.length > 0 && this.#readings.hasRoom(this.#recorder.clock.time))
-      guarded('nodes', this.#readAll);
-  };
 
   repeat(): void {
     for (let at = 0; at < this.#holders.length; at++) {
@@ -134,13 +108,13 @@ class SpelledStates {
     }
   }
 
-  readonly #readAll = (): void => {
+  readAgain(): void {
     const objects = this.#fileObjects;
     if (objects.length > 0) this.#fileObjects = [];
     for (let at = 0; at < objects.length; at++) {
       const { 0: field, 1: owner, 2: read } = objects[at]!;
       const holder = attempt(read) ?? [];
-      if (hasField(evaluate(holder), field)) this.#assign(0, [null, field, holder, 'field', owner, null, false]);
+      if (hasField(evaluate(holder), field)) this.assign(0, [null, field, holder, 'field', owner, null, false]);
     }
     for (let at = 0; at < this.#holders.length; at++) {
       const holder = this.#holders[at]!;
@@ -149,43 +123,36 @@ class SpelledStates {
       const object = end === undefined ? holder.object?.deref() : undefined;
       if (hasField(object, field.name)) this.#set(holder, readField(object, field.name), false, 0);
     }
-  };
+  }
 
-  #noteFile({ 1: objects, 2: flags, 3: counters }: FileOperands): void {
+  noteFile({ 1: objects, 2: flags, 3: counters }: FileOperands): void {
     for (let at = 0; at < objects.length; at++) this.#fileObjects[this.#fileObjects.length] = objects[at]!;
     if (flags + counters !== '' && this.#offers++ < maxSeenFields) this.#recorder.observe('changingData', 0, { flags, counters }, true);
   }
 
-  #noteConstant(site: number, { 0: value, 1: field, 2: name, 3: group }: ConstantOperands): void {
+  noteConstant({ 0: value, 1: field, 2: name, 3: group }: ConstantOperands): 'idle' {
     this.#fieldOf(field).values.noteConstant(value, name, evaluate(group));
-    this.#setIdle(site);
+    return 'idle';
   }
 
-  #setIdle(site: number): void {
-    const old = this.#idleSites;
-    if (site >= old.length) {
-      this.#idleSites = new Bytes(2 * site + 1);
-      for (let at = 0; at < old.length; at++) this.#idleSites[at] = old[at]!;
-    }
-    this.#idleSites[site] = 1;
-  }
-
-  #assign(site: number, { 0: result, 1: name, 2: holderPath, 3: valuePath, 4: owner, 5: keeper, 6: isLiteral }: AssignedOperands): void {
+  assign(site: number, operands: AssignedOperands<AssignedFacts>): 'idle' | undefined {
+    const { 1: name, 3: valuePath, 4: owner, 5: keeper, 6: isLiteral } = operands;
     const field = this.#fieldOf(name);
     field.places[owner] ??= { field, owner, holders: [], changes: new Budget(1000, 1e7) };
     const place = field.places[owner];
-    if (place.end !== undefined) return this.#setIdle(site);
+    if (place.end !== undefined) return 'idle';
 
-    const object = holderPath === 'variable' ? undefined : holderPath === 'result' ? result : evaluate(holderPath);
-    const isProperty = valuePath === 'field';
-    if (holderPath !== 'variable' && !(isProperty ? hasField(object, name) : isObject(object))) return;
-    const holder = (isObject(object) && field.holders.get(object)) || this.#findByKeeper(place, keeper) || this.#addHolder(place, keeper);
-    if (holder === undefined) return;
-    if (isObject(object) && (keeper !== null || field.holders.get(object) !== holder)) {
+    const object = readHolder(operands);
+    if (object === undefined || (valuePath === 'field' && !hasField(object, name))) return undefined;
+    const known = object === 'variable' ? undefined : field.holders.get(object);
+    const holder = known ?? this.#findByKeeper(place, keeper) ?? this.#addHolder(place, keeper);
+    if (holder === undefined) return undefined;
+    if (object !== 'variable' && (keeper !== null || known !== holder)) {
       field.holders.set(object, holder);
       holder.object = new SafeWeakRef(object);
     }
-    this.#set(holder, isProperty ? readField(object as object, name) : valuePath === 'result' ? result : valuePath[0], isLiteral, site);
+    this.#set(holder, readValue(operands, object), isLiteral, site);
+    return undefined;
   }
 
   #findByKeeper({ holders }: Place, keeper: unknown): Holder | undefined {

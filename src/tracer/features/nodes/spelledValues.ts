@@ -1,44 +1,42 @@
 // Turns the values of a field into the texts that the source spells for them. Any other value is data, and has no text.
 
-import { createObject, SafeWeakMap } from '../../base/intrinsics.ts';
-import { isObject } from '../../base/properties.ts';
-import { someField } from '../instances/contents.ts';
+import { createObject } from '../../base/intrinsics.ts';
 import { isIdentifier, type Spelling } from '../messages/names/nameTexts.ts';
+import { ConstantNames, type NamingRules } from './constantNames.ts';
 
 /** A field with more values holds data. A constant with a larger number is a quantity, and no member of an enum. */
 const maxValues = 64;
 const maxSpaces = 3;
+/** The constant that the code has used last names a value. */
+const naming: NamingRules = {
+  mayName: isCode,
+  maxNames: Number.POSITIVE_INFINITY,
+  choose: (earlier, later, isMember) => (isMember ? earlier : later),
+};
 
 export class SpelledValues {
   readonly #spelling: Spelling;
   readonly #texts: Record<string, true> = createObject(null);
-  /** The constants that numbers and symbols stand for. */
-  readonly #names: Record<number | symbol, string> = createObject(null);
-  readonly #groups = new SafeWeakMap<object, true>();
+  readonly #constants = new ConstantNames(naming);
   #count = 0;
 
   constructor(spelling: Spelling) {
     this.#spelling = spelling;
   }
 
-  /** `name`: as it stands in the source. `group`: the object of which it is a member. Other files can pass its other members. */
+  /** `name`: as it stands in the source. `group`: the object of which it is a member. */
   noteConstant(value: unknown, name: string, group: unknown): void {
     if (value === name) this.textOf(name, true);
     if (!isCode(value)) return;
-    this.#names[value] = name;
+    this.#constants.add(value, name);
     this.textOf(name, true);
-    if (!isObject(group) || this.#groups.has(group)) return;
-    this.#groups.set(group, true);
-    someField(group, (member, key) => {
-      if (isCode(member) && typeof key === 'string') this.#names[member] ??= key;
-      return false;
-    });
+    this.#constants.addMembers(group);
   }
 
   /** Empty for no value, and undefined for data. `isLiteral`: the probe stands around the text itself. */
   textOf(value: unknown, isLiteral: boolean): string | undefined {
     if (value === undefined || value === null || value === '') return '';
-    const text = isCode(value) ? this.#names[value] : value;
+    const text = isCode(value) ? this.#constants.nameOf(value) : value;
     if (typeof text !== 'string') return undefined;
     if (this.#texts[text]) return text;
     if (this.#count === maxValues || !isIdentifier(text, maxSpaces) || !(isLiteral || this.#spelling.userSpells(text))) return undefined;

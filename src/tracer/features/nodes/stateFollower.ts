@@ -1,195 +1,112 @@
-// Decides which object or variable holds each field of `--node-state` for one node, and reports the changes.
+// Follows the states of nodes: receives the probes of transform/state/, reads their operands, and passes them to a policy.
+//
+// A field is the name of a variable or property, such as `role`. A holder is one object or variable that has the field. A policy decides
+// which holders count, and which of their values may be recorded. A thread has one of two policies:
+// - `chosenStates.ts` follows the fields that `--node-state` names. It finds one holder for each node, and records any scalar.
+// - `spelledStates.ts` follows the states that a run finds by itself. It keeps several holders, and records only texts of the source.
+//
+// For example, `this.role = Role.Leader` gets two probes, and each policy adds facts of its own to their operands:
+// 1. `stateConstant` passes `[2, "role", "Leader", [Role]]`, so `ConstantNames` learns the names of 2 and of the other members of `Role`.
+// 2. `stateAssigned` passes `[2, "role", [this], "field"]`. The holder is `this`, its field has the value 2, and the state is `Leader`.
+// 3. `Object.assign(this, { role: 0 })` gets no probe. The policy reads its holders again after the callback, and finds `Follower`.
+//
+// No reading runs code of the program. The follower does not read the clock either, because each reading advances a simulation.
 
-import type { StateClaim } from '../../../model/source/factProbes.ts';
-import type { NodeState } from '../../../model/trace/nodes.ts';
-import { createObject, SafeWeakRef } from '../../base/intrinsics.ts';
+import { factProbes } from '../../../model/source/factProbes.ts';
+import { guarded } from '../../base/guard.ts';
+import { getOwnPropertyDescriptor, hasOwn, isProxy } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
-import {
-  type Assignment,
-  addCandidate,
-  type Candidate,
-  candidateOf,
-  describeSeveral,
-  type Followed,
-  findRival,
-  hasChanged,
-  hasField,
-  holderOf,
-  type Origin,
-  originOf,
-  ranks,
-  readField,
-} from './followedField.ts';
-import type { StateValues } from './stateValues.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
+import type { LockProbe } from '../synchronization/lockProbe.ts';
 
-export interface StateChange {
-  /** All fields that have had a value, in the order of the option. */
-  readonly fields: NodeState;
-  /** By field: the constant that its number stands for. */
-  readonly names: NodeState | undefined;
-  readonly site: number;
+/** `result` is the value of the probed expression. The value `field` says that the holder has it as a property. */
+export type AssignedOperands<Facts extends readonly unknown[] = readonly unknown[]> = readonly [
+  result: unknown,
+  field: string,
+  holder: Operand | 'result' | 'variable',
+  value: Operand | 'result' | 'field',
+  ...facts: Facts,
+];
+/** `group` is the object of which the constant is a member. */
+export type ConstantOperands<Facts extends readonly unknown[] = readonly unknown[]> = readonly [
+  value: unknown,
+  field: string,
+  name: string,
+  group: Operand,
+  ...facts: Facts,
+];
+
+/** A method returns `idle` if its site has nothing more to report. That probe then does nothing, because it may be in a hot loop. */
+export interface StatePolicy {
+  assign(site: number, operands: AssignedOperands): 'idle' | undefined;
+  noteConstant(operands: ConstantOperands): 'idle' | undefined;
+  noteFile?(operands: readonly unknown[]): void;
+  shouldReadAgain(): boolean;
+  readAgain(): void;
 }
 
-export interface FollowedNode {
-  change(change: StateChange): void;
-  note(text: string): void;
-  /** Only for an instance. It gives the name of a value that is an instance too. */
-  nameOfPeer?(value: unknown): string | undefined;
+export interface StateFollower {
+  /** The probe `l`, extended by the probes of states. */
+  readonly probe: LockProbe;
+  /** To be called after each callback. Finds the changes without a probe, such as those of `Object.assign` or of another file. */
+  readonly readAgain: () => void;
 }
 
-const rankOf: Readonly<Record<StateClaim, number>> = {
-  holder: ranks.direct,
-  newHolder: ranks.direct,
-  whole: ranks.whole,
-  nextWhole: ranks.whole,
-  onlyAlias: ranks.alias,
-  alias: ranks.none,
-  candidate: ranks.none,
-  nextCandidate: ranks.none,
-  made: ranks.none,
-  madeLocally: ranks.none,
-};
+const assignedCode = factProbes.indexOf('stateAssigned');
+const fileCode = factProbes.indexOf('stateFile');
+// Captured at startup, because the program may replace it.
+const Bytes = Uint8Array;
 
-export class StateFollower {
-  readonly #fields: readonly Followed[];
-  readonly #node: FollowedNode;
+export function followStates(other: LockProbe, policy: StatePolicy): StateFollower {
+  let idleSites = new Bytes(0);
 
-  constructor(fields: readonly StateValues[], node: FollowedNode) {
-    this.#fields = fields.map((values) => ({
-      values,
-      name: values.field,
-      rank: ranks.none,
-      candidates: [],
-      made: [],
-      local: [],
-      templates: createObject(null),
-    }));
-    this.#node = node;
+  function take(site: number, code: number, operands: readonly unknown[]): void {
+    if (code === fileCode) return policy.noteFile?.(operands);
+    const next =
+      code === assignedCode ? policy.assign(site, operands as AssignedOperands) : policy.noteConstant(operands as ConstantOperands);
+    if (next === 'idle') setIdle(site);
   }
 
-  /** `isInstance`: whether the holder is the node's own object. */
-  assign(assignment: Assignment, isInstance = false): void {
-    const { holder, claim, site, owner } = assignment;
-    const fields = this.#fields;
-    const field = fields[assignment.position]!;
-    const isWithoutField = assignment.isProperty && !hasField(holder, field.name);
-    if (rankOf[claim] === ranks.none && claim !== 'alias')
-      return isWithoutField && claim !== 'nextCandidate' ? undefined : addCandidate(field, assignment);
-    if (rankOf[claim] === ranks.whole && isWithoutField && field.origin?.owner !== owner) return;
-    const rank = isInstance && claim !== 'alias' ? ranks.instance : rankOf[claim];
-    if (claim === 'alias' || rank < field.rank) {
-      if (candidateOf(field, holder)) this.#judgeCandidates(field);
-      if (holderOf(field) !== holder) return;
-    } else if (!takeHolder(field, assignment, rank))
-      return this.#setAmbiguous(field, site, (claim === 'onlyAlias' && originOf(field, holder)) || assignment);
-    if (this.#isContested(field)) return this.#setAmbiguous(field, site);
-    const created = field.value === undefined && candidateOf(field, holder);
-    if (created) this.#setValue(field, created.first, created.site);
-    // An object can get the field after its creation.
-    if (isWithoutField && claim === 'newHolder' && field.value === undefined) return;
-    field.isProperty = assignment.isProperty;
-    // The other fields that the holder was created with had their values before this change.
-    for (let at = 0; at < fields.length; at++)
-      if (fields[at]!.value === undefined && candidateOf(fields[at]!, holder)) this.#judgeCandidates(fields[at]!);
-    this.#setValue(field, assignment.value, site);
-  }
-
-  /** The object of a new instance holds the fields for which no assignment has shown another holder. */
-  adopt(self: object | undefined, className: string, site: number): void {
-    for (let at = 0; at < this.#fields.length; at++) {
-      const field = this.#fields[at]!;
-      const { name, values } = field;
-      if (field.rank > ranks.alias || !hasField(self, name) || (values.option !== name && values.option !== `${className}.${name}`))
-        continue;
-      field.holder = new SafeWeakRef(self);
-      field.rank = ranks.whole;
-      this.#setValue(field, readField(self, name), site);
+  function setIdle(site: number): void {
+    const old = idleSites;
+    if (site >= old.length) {
+      idleSites = new Bytes(2 * site + 1);
+      for (let at = 0; at < old.length; at++) idleSites[at] = old[at]!;
     }
+    idleSites[site] = 1;
   }
 
-  /** Finds the changes without a probe, such as those of `Object.assign`. */
-  readAgain(): void {
-    for (let at = 0; at < this.#fields.length; at++) {
-      const field = this.#fields[at]!;
-      this.#judgeCandidates(field);
-      const holder = holderOf(field);
-      if (isObject(holder) && (field.isProperty || hasField(holder, field.name))) this.#setValue(field, readField(holder, field.name), 0);
-    }
-  }
-
-  /** A candidate that never changes may be a constant, such as a message. It gives no state unless the user has named it. */
-  #judgeCandidates(field: Followed): void {
-    const { candidates, rank } = field;
-    if (rank > ranks.alias || field.holder === 'several' || candidates.length + field.made.length === 0) return;
-    const isNamed = field.values.option !== field.name || (this.#node.nameOfPeer !== undefined && candidates[0]?.owner === 'state');
-    const isState = candidates.length === 1 && (isNamed || field.holder !== undefined || hasChanged(candidates[0]!, field.name));
-    const chosen = rank === ranks.none && (isState ? candidates[0] : this.#findHolderOfOtherField(field));
-    if (chosen) {
-      field.holder = chosen.object;
-      field.isProperty = true;
-      if (field.value === undefined) this.#setValue(field, chosen.first, chosen.site);
-      return;
-    }
-    let hasRival = (rank === ranks.none && field.holder !== undefined && candidates.length > 0) || this.#isContested(field);
-    for (let at = 0; at < candidates.length; at++)
-      hasRival ||= candidates[at]!.object.deref() !== holderOf(field) && hasChanged(candidates[at]!, field.name);
-    if (hasRival) this.#setAmbiguous(field, 0);
-  }
-
-  /** Whether the holder is only presumed from `peer.role = …`, while another object, such as `me`, was created with the field. */
-  #isContested(field: Followed): boolean {
-    if (field.rank !== ranks.alias) return false;
-    const holder = holderOf(field);
-    for (let at = 0; at < this.#fields.length; at++)
-      if (this.#fields[at]!.rank > ranks.alias && holderOf(this.#fields[at]!) === holder) return false;
-    return candidateOf(field, holder) === undefined && findRival(field, holder) !== undefined;
-  }
-
-  #findHolderOfOtherField(field: Followed): Candidate | undefined {
-    let found: Candidate | undefined;
-    for (let at = 0; at < this.#fields.length; at++) {
-      const candidate = this.#fields[at] === field ? undefined : candidateOf(field, holderOf(this.#fields[at]!));
-      if (found && candidate && found !== candidate) return undefined;
-      found ??= candidate;
-    }
-    return found;
-  }
-
-  #setAmbiguous(field: Followed, site: number, rival?: Origin): void {
-    if (field.holder === 'several') return;
-    this.#node.note(describeSeveral(field, rival, this.#node.nameOfPeer !== undefined));
-    field.holder = 'several';
-    this.#setValue(field, Number.NaN, site);
-  }
-
-  #setValue(field: Followed, read: unknown, site: number): void {
-    const next = this.#node.nameOfPeer?.(read) || field.values.read(read);
-    if (next === field.value) return;
-    field.value = next;
-    const advice = next === '?' && field === this.#fields[0] ? field.values.adviseField(read) : '';
-    if (advice !== '') this.#node.note(advice);
-    const fields: Record<string, NodeState[string]> = createObject(null);
-    let names: NodeState | undefined;
-    for (let at = 0; at < this.#fields.length; at++) {
-      const { name, value, values } = this.#fields[at]!;
-      if (value !== undefined) fields[name] = value;
-      if (values.nameOf(value) !== '') names = { ...names, [name]: values.nameOf(value) };
-    }
-    this.#node.change({ fields, names, site });
-  }
+  const readAll = (): void => policy.readAgain();
+  return {
+    probe(site, code, operands) {
+      if (code < assignedCode || code > fileCode) return other(site, code, operands);
+      if (idleSites[site] !== 1) guarded('nodes', take, site, code, operands);
+      return operands;
+    },
+    readAgain() {
+      if (policy.shouldReadAgain()) guarded('nodes', readAll);
+    },
+  };
 }
 
-/** Returns false if the field has another holder of this rank. */
-function takeHolder(field: Followed, { holder, claim, root, owner, maker }: Assignment, rank: number): boolean {
-  if (rank > field.rank) field.holder = undefined;
-  field.rank = rank;
-  // A variable that is declared again is another one, but an object can take the place of an earlier one.
-  const isInSamePlace = claim === 'nextWhole' && field.origin?.owner === owner && (field.root?.deref() ?? null) === root;
-  const replaces = holder !== 'variable' && (claim === 'newHolder' || isInSamePlace);
-  if (holderOf(field) === holder) return holder !== 'variable' || claim !== 'newHolder';
-  if (field.holder === 'several' || (field.holder !== undefined && !replaces)) return false;
-  field.holder = holder === 'variable' ? holder : new SafeWeakRef(holder);
-  field.origin = { owner, maker };
-  if (!isInSamePlace) field.root = isObject(root) ? new SafeWeakRef(root) : undefined;
-  return true;
+/** Returns undefined if the holder is no object, or if only code of the program could reach it. */
+export function readHolder({ 0: result, 2: path }: AssignedOperands): object | 'variable' | undefined {
+  if (path === 'variable') return path;
+  const holder = path === 'result' ? result : evaluate(path);
+  return isObject(holder) ? holder : undefined;
+}
+
+export function readValue({ 0: result, 1: field, 3: path }: AssignedOperands, holder: object | 'variable'): unknown {
+  if (path === 'field') return readField(holder as object, field);
+  return path === 'result' ? result : path[0];
+}
+
+export function hasField(holder: unknown, name: string): holder is object {
+  return isObject(holder) && !isProxy(holder) && hasOwn(holder, name);
+}
+
+/** NaN if only code of the program could tell. */
+export function readField(holder: object, name: string): unknown {
+  const descriptor = isProxy(holder) ? undefined : getOwnPropertyDescriptor(holder, name);
+  return descriptor !== undefined && hasOwn(descriptor, 'value') ? descriptor.value : Number.NaN;
 }

@@ -2,11 +2,11 @@
 
 import type { StateClaim } from '../../../model/source/factProbes.ts';
 import type { NodeState } from '../../../model/trace/nodes.ts';
-import { getOwnPropertyDescriptor, hasOwn, isProxy, SafeWeakRef } from '../../base/intrinsics.ts';
-import { isObject } from '../../base/properties.ts';
+import { SafeWeakRef } from '../../base/intrinsics.ts';
 import { refuse } from '../../base/refusals.ts';
+import type { ChosenValues } from './chosenValues.ts';
 import { scalarOf } from './readAnnotation.ts';
-import type { StateValues } from './stateValues.ts';
+import { readField } from './stateFollower.ts';
 
 /** The names by which the user can choose a holder. Each is empty if there is none. */
 export interface Origin {
@@ -41,7 +41,7 @@ export interface Candidate extends Origin {
 export const ranks = { none: 0, alias: 1, whole: 2, direct: 3, instance: 4 } as const;
 
 export interface Followed {
-  readonly values: StateValues;
+  readonly values: ChosenValues;
   readonly name: string;
   /** The object that has the field, or the declaration of the variable. Absent before the first value. */
   holder?: WeakRef<object> | 'variable' | 'several' | undefined;
@@ -102,16 +102,6 @@ export function findRival({ made, local, candidates, templates }: Followed, hold
 /** The name under which the program has created the object. */
 export function originOf({ candidates, made, local }: Followed, object: unknown): Origin | undefined {
   return candidateOf({ candidates }, object) ?? candidateOf({ candidates: made }, object) ?? candidateOf({ candidates: local }, object);
-}
-
-export function hasField(holder: unknown, name: string): holder is object {
-  return isObject(holder) && !isProxy(holder) && hasOwn(holder, name);
-}
-
-/** NaN if only code of the program could tell. */
-export function readField(holder: object, name: string): unknown {
-  const descriptor = isProxy(holder) ? undefined : getOwnPropertyDescriptor(holder, name);
-  return descriptor !== undefined && hasOwn(descriptor, 'value') ? descriptor.value : Number.NaN;
 }
 
 /** Advises only a name that tells the holders apart, and that the option will find. */

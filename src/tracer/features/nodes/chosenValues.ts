@@ -2,25 +2,22 @@
 
 import { isRoleName } from '../../../model/source/factProbes.ts';
 import type { NodeState } from '../../../model/trace/nodes.ts';
-import { apply, createObject, getOwnPropertyDescriptor, hasOwn, isProxy, SafeWeakMap } from '../../base/intrinsics.ts';
+import { apply, getOwnPropertyDescriptor, hasOwn, isProxy } from '../../base/intrinsics.ts';
 import { classNameOf, dataProperty, getterOf, isObject } from '../../base/properties.ts';
-import { someField } from '../instances/contents.ts';
+import { ConstantNames, type NamingRules } from './constantNames.ts';
 import { scalarOf } from './readAnnotation.ts';
 
-const maxConstants = 256;
+/** A value that two constants have gets no name. */
+const naming: NamingRules = { mayName: () => true, maxNames: 256, choose: () => '' };
 const descriptionOf = getterOf<string | undefined>(Symbol.prototype, 'description');
 
 /** All nodes of a thread share it. */
-export class StateValues {
+export class ChosenValues {
   /** As the user has written it: `Node.role`. */
   readonly option: string;
   readonly field: string;
   readonly #isRole: boolean;
-  /** A name is empty if two constants have that value. */
-  readonly #names: Record<number | symbol, string> = createObject(null);
-  readonly #objectNames = new SafeWeakMap<object, string>();
-  readonly #enums = new SafeWeakMap<object, true>();
-  #count = 0;
+  readonly #constants = new ConstantNames(naming);
 
   constructor(option: string) {
     this.option = option;
@@ -31,25 +28,20 @@ export class StateValues {
   /** `group`: the object of which the constant is a member. An enum of TypeScript also maps its numbers back to their names. */
   noteConstant(value: unknown, name: string, group: unknown, isNamedAsEnum: boolean): void {
     const isEnum = isNamedAsEnum || (typeof value === 'number' && dataProperty(group, value) === name);
-    if (isEnum || this.#isRole) this.#add(value, name);
-    if (!isEnum || !isObject(group) || this.#enums.has(group)) return;
-    this.#enums.set(group, true);
-    someField(group, (member, key) => {
-      if (typeof key === 'string') this.#add(member, key);
-      return false;
-    });
+    if (isEnum || this.#isRole) this.#constants.add(value, name);
+    if (isEnum) this.#constants.addMembers(group);
   }
 
   /** Empty unless the value is a number that one constant stands for. */
   nameOf(value: unknown): string {
-    return typeof value === 'number' ? (this.#names[value] ?? '') : '';
+    return typeof value === 'number' ? (this.#constants.nameOf(value) ?? '') : '';
   }
 
   read(value: unknown): NodeState[string] {
     const scalar = scalarOf(value);
     if (scalar !== undefined) return scalar;
-    if (typeof value === 'symbol') return scalarOf(this.#names[value] || apply(descriptionOf, value, [])) || '?';
-    return (isObject(value) && !isProxy(value) && scalarOf(this.#objectNames.get(value) || this.#kindOf(value))) || '?';
+    if (typeof value === 'symbol') return scalarOf(this.#constants.nameOf(value) || apply(descriptionOf, value, [])) || '?';
+    return (isObject(value) && !isProxy(value) && scalarOf(this.#constants.nameOf(value) || this.#kindOf(value))) || '?';
   }
 
   /** What to follow instead of a plain object; empty for any other value. It names no key, because keys may be data. */
@@ -63,12 +55,5 @@ export class StateValues {
     if (typeof value === 'function') return getOwnPropertyDescriptor(value, 'name')?.value;
     const name = classNameOf(value);
     return (this.#isRole || isRoleName(name)) && !hasOwn(globalThis, name) ? name : '';
-  }
-
-  #add(value: unknown, name: string): void {
-    if (isObject(value)) this.#objectNames.set(value, name);
-    if (typeof value !== 'number' && typeof value !== 'symbol') return;
-    const known = this.#names[value];
-    if (known !== undefined || this.#count++ < maxConstants) this.#names[value] = (known ?? name) === name ? name : '';
   }
 }
