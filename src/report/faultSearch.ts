@@ -1,7 +1,7 @@
 // The report of a search for faults.
 
 import type { FailureKind, FaultKind } from '../model/kinds/faultKinds.ts';
-import type { ExplorationReport, FoundFailure, StorySentence, TriedFaults } from '../model/schedule/report.ts';
+import type { FaultsReport, FoundFailure, StorySentence, TriedFaults } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translatable, translateCount, translateText } from '../text/translate.ts';
 import { outcomeLines } from './outcomeLines.ts';
@@ -28,13 +28,14 @@ const failureNames: Readonly<Record<FailureKind, { readonly found: string; reado
   hang: { found: 'a run that does not finish', checked: translatable('that the program finishes') },
 };
 
-export function faultSearchReport(report: ExplorationReport, tried: TriedFaults): readonly Paragraph[] {
-  const verdict = verdictOfFaults(report, tried);
+export function faultSearchReport(report: FaultsReport): readonly Paragraph[] {
+  const verdict = verdictOfFaults(report);
   const outcomes = outcomeLines(report);
   return outcomes.length === 0 ? verdict : [...verdict, outcomes];
 }
 
-function verdictOfFaults(report: ExplorationReport, tried: TriedFaults): readonly Paragraph[] {
+function verdictOfFaults(report: FaultsReport): readonly Paragraph[] {
+  const { tried } = report;
   const runs = translateCount(report.runs, 'run', 'runs');
   const duration = formatDuration(report.durationMs * 1e6);
   const doubts = doubtLines(tried.doubts);

@@ -1,6 +1,6 @@
 // Lists the outcomes of a search, each in one line.
 
-import type { Ending, ExplorationReport, Outcome } from '../model/schedule/report.ts';
+import { type Ending, type ExplorationReport, isAllOrdersReport, type Outcome } from '../model/schedule/report.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import type { Line, Paragraph } from './reportLines.ts';
@@ -22,7 +22,9 @@ const endingTexts: Readonly<Record<Ending, () => string>> = {
 };
 
 /** Empty if the verdict says all: a search with delays or faults has seen one outcome, which has printed nothing. */
-export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: ExplorationReport): Paragraph {
+export function outcomeLines(report: ExplorationReport): Paragraph {
+  const { outcomes = [], isOutputVarying } = report;
+  const isSample = !isAllOrdersReport(report);
   if (isOutputVarying)
     return [
       {
@@ -31,14 +33,15 @@ export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: Exp
         ),
       },
     ];
-  if (outcomes.length === 0 || (isComplete === undefined && outcomes.length === 1 && outcomes[0]!.output.length === 0)) return [];
+  if (outcomes.length === 0 || (isSample && outcomes.length === 1 && outcomes[0]!.output.length === 0)) return [];
 
   const outputs = withoutSharedLines(outcomes.map(({ output }) => output));
-  const listed = outcomes.slice(0, isComplete === undefined ? maxOutcomes.ofSample : maxOutcomes.ofAllOrders);
+  const listed = outcomes.slice(0, isSample ? maxOutcomes.ofSample : maxOutcomes.ofAllOrders);
   const hasLongOutput = listed.some((_, at) => outputs[at]!.length > maxShortOutput);
   const items = listed.map((outcome, at) => describeOutcome(outcome, outputs[at]!, at, hasLongOutput));
   const left = outcomes.length - items.length;
   const rest = left === 0 ? [] : [{ text: t('{0} more are not listed.', formatCount(left)) }];
+  const isComplete = !isSample && report.isComplete;
   return [{ text: isComplete ? t('Outcomes:') : t('Outcomes that were seen:'), emphasis: 'heading' }, ...items, ...rest];
 }
 

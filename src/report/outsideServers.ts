@@ -1,6 +1,6 @@
 // What a search or a replay says about the servers that its runs share, and about the data that they leave there.
 
-import type { ExplorationReport } from '../model/schedule/report.ts';
+import type { RealRuns } from '../model/schedule/report.ts';
 import { type Effect, greatestHarm, type OutsideServer } from '../model/schedule/servers.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
@@ -27,13 +27,13 @@ function nameOf({ address, protocol, commands }: OutsideServer): string {
   return commands.length === 0 ? `${address} (${protocol})` : t('{0} ({1}, for example {2})', address, protocol, commands.join(', '));
 }
 
-export function serverLines({ servers = [], hasReset }: Pick<ExplorationReport, 'servers' | 'hasReset'>): Paragraph {
+export function serverLines({ servers, hasReset }: RealRuns): Paragraph {
   const lines = describeServers(servers).map((text) => ({ text }));
   if (hasReset || !mayHaveWritten(servers)) return lines;
   return [...lines, withResetAdvice(t('Every run repeats these writes, and they are not undone.'))];
 }
 
-export function usedDataLine({ hasReset, servers = [] }: ExplorationReport): Line {
+export function usedDataLine({ hasReset, servers }: RealRuns): Line {
   const observed = t('The first run passed, but the same order failed when it was repeated.');
   if (hasReset) return { text: `${observed} ${t('The reset command may leave data behind, or a server responds differently each time.')}` };
   const text = `${observed} ${t('An earlier run probably left data behind.')}`;

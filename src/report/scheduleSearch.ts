@@ -2,7 +2,16 @@
 
 import { services } from '../model/kinds/serviceKinds.ts';
 import { describesLimit } from '../model/schedule/limits.ts';
-import type { DecidingEvent, ExplorationReport, FailureExplanation, LeftWaiting } from '../model/schedule/report.ts';
+import {
+  type AllOrdersReport,
+  type DecidingEvent,
+  type DelaysReport,
+  type ExplorationReport,
+  type FailureExplanation,
+  isAllOrdersReport,
+  type LeftWaiting,
+  type SchedulesReport,
+} from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
 import { outcomeLines } from './outcomeLines.ts';
@@ -11,15 +20,15 @@ import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 
 const maxWaitingPlaces = 8;
 
-export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
-  const verdict = report.isComplete === undefined ? verdictOfDelays(report) : verdictOfAllOrders(report);
+export function scheduleSearchReport(report: SchedulesReport): readonly Paragraph[] {
+  const verdict = isAllOrdersReport(report) ? verdictOfAllOrders(report) : verdictOfDelays(report);
   const outcomes = outcomeLines(report);
   const slowness = report.freshProcesses === undefined ? [] : [{ text: translateText(report.freshProcesses) }];
   return [...verdict, ...[outcomes, slowness].filter((lines) => lines.length > 0)];
 }
 
-function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
-  const { runs, outcomes = [], isComplete } = report;
+function verdictOfAllOrders(report: AllOrdersReport): readonly Paragraph[] {
+  const { runs, outcomes, isComplete } = report;
   const duration = formatDuration(report.durationMs * 1e6);
   if (runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.')]];
   const failing = outcomes.filter(({ error }) => error !== null).length;
@@ -53,7 +62,7 @@ function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
 }
 
 /** `lacksOnlyHolders`: no order was left out, but some could not be checked for a deadlock. */
-function verdictText({ isComplete }: ExplorationReport, lacksOnlyHolders: boolean, counts: string): string {
+function verdictText({ isComplete }: AllOrdersReport, lacksOnlyHolders: boolean, counts: string): string {
   if (isComplete) return t('All orders were tried: {0}.', counts);
   return lacksOnlyHolders ? t('Apart from that: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts);
 }
@@ -65,14 +74,14 @@ function divideDoubts({ kind, doubts }: ExplorationReport): { readonly leading: 
 }
 
 /** Why a search of all orders has stopped early, unless the program is the reason. */
-function stopLines({ isCanceled, limit }: ExplorationReport): Paragraph {
+function stopLines({ isCanceled, limit }: AllOrdersReport): Paragraph {
   if (isCanceled) return [{ text: t('The search was canceled.') }];
   if (limit === undefined) return [];
   const amount = 'ms' in limit ? formatDuration(limit.ms * 1e6) : translateCount(limit.runs, 'run', 'runs');
   return [{ text: t('The search reached its limit of {0}.', amount) }];
 }
 
-function verdictOfDelays(report: ExplorationReport): readonly Paragraph[] {
+function verdictOfDelays(report: DelaysReport): readonly Paragraph[] {
   const schedules = translateCount(report.runs, 'schedule', 'schedules');
   const duration = formatDuration(report.durationMs * 1e6);
   const { leading, others } = divideDoubts(report);
@@ -131,7 +140,7 @@ export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs
   return { text: canceled + t('No failure in {0} ({1}).', runs, effort), emphasis: isClear ? 'good' : 'heading' };
 }
 
-function unscheduledLine({ passesUnscheduled, hasDeadlock, servers = [], hasReset }: ExplorationReport & { kind: 'alwaysFails' }): Line {
+function unscheduledLine({ passesUnscheduled, hasDeadlock, servers, hasReset }: DelaysReport & { kind: 'alwaysFails' }): Line {
   if (passesUnscheduled) {
     const text = t(
       'It passed in one run without the scheduler, for an unknown reason. One difference is that the clock stands still during computations under the scheduler.',

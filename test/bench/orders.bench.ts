@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ExplorationReport } from '../../src/model/schedule/report.ts';
+import type { AllOrdersReport } from '../../src/model/schedule/report.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 import { parseTimes } from './cpuTime.ts';
 import { ratios, selected } from './pairs.ts';
@@ -20,12 +20,12 @@ const searches = {
 };
 type Search = keyof typeof searches;
 
-function measure(args: readonly string[], build: string, cwd: string): { readonly seconds: number; readonly report: ExplorationReport } {
+function measure(args: readonly string[], build: string, cwd: string): { readonly seconds: number; readonly report: AllOrdersReport } {
   const command = [process.execPath, join(build, 'dist/cli.cjs'), 'explore', '--json', '--no-timeline', ...args];
   const file = join(cwd, '../report.json');
   const env = { ...process.env, N: '5', REPORT: file };
   const { stdout } = spawnSync('sh', ['-c', '"$@" >"$REPORT"; times', 'sh', ...command], { cwd, env, encoding: 'utf8' });
-  return { seconds: parseTimes(stdout), report: JSON.parse(readFileSync(file, 'utf8')) as ExplorationReport };
+  return { seconds: parseTimes(stdout), report: JSON.parse(readFileSync(file, 'utf8')) as AllOrdersReport };
 }
 
 function compare(search: Search, reference: string, cwd: string): BenchmarkResult {
@@ -39,7 +39,7 @@ function compare(search: Search, reference: string, cwd: string): BenchmarkResul
       const { seconds, report } = measure(args, each.build, cwd);
       each.seconds.push(seconds);
       each.runs = report.runs;
-      answers.add(JSON.stringify([report.isComplete, report.outcomes!.map(({ output, ending }) => [output, ending])]));
+      answers.add(JSON.stringify([report.isComplete, report.outcomes.map(({ output, ending }) => [output, ending])]));
     }
   if (answers.size > 1) throw new Error(`The builds have found different outcomes for ${name}.`);
   const note = builds.map(({ seconds, runs }) => `${percentile(seconds, 0.5).toFixed(1)} s for ${runs} runs`).join(' instead of ');

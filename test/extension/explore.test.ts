@@ -171,7 +171,7 @@ it('takes the test that another extension lists, and says if it always fails', a
   const done = w.execute('findFailure', { uri: w.uri('bank/bank.test.js'), range: new w.vscode.Range(9, 0, 9, 0) });
   const search = await w.nextProcess();
   expect(search.args).toContain('--test-name-pattern=^adds two deposits$');
-  search.end({ kind: 'alwaysFails', error: 'Error: broken', output: '', runs: 3, durationMs: 1, doubts: [] });
+  search.end({ kind: 'alwaysFails', error: 'Error: broken', output: '', runs: 3, durationMs: 1, doubts: [], servers: [] });
   await done;
   expect(w.result().text).toMatch(
     /^bank: adds two deposits \(\d+:\d\d\s[AP]M\)\nIt failed every time.*Error: broken.*It also fails without the scheduler/s,

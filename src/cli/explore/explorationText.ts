@@ -1,7 +1,7 @@
 // The result of a search for a terminal or as Markdown: its report, and the commands that continue from it.
 
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
-import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
+import { type ExplorationReport, type FoundFailure, isAllOrdersReport, isFaultsReport } from '../../model/schedule/report.ts';
 import { faultSearchReport } from '../../report/faultSearch.ts';
 import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
@@ -48,31 +48,36 @@ export function explorationMarkdown(report: ExplorationReport): string {
 }
 
 function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
-  const { tried, file } = report;
-  const verdict = tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, tried);
+  const { file } = report;
+  const verdict = isFaultsReport(report) ? faultSearchReport(report) : scheduleSearchReport(report);
   const unsaved = report.unsaved === undefined ? [] : [unsavedLine(report.unsaved)];
   const further = [...furtherSteps(report), ...unsaved];
   if (file === null) return [...verdict, further];
   if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
-  const text = `The run without ${tried === undefined ? 'delays' : 'faults'} was saved.`;
+  const text = `The run without ${isFaultsReport(report) ? 'faults' : 'delays'} was saved.`;
   return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report), ...further]];
 }
 
-function furtherSteps({ outcomes = [], fitsAllOrders, isOutputVarying, state }: ExplorationReport): Paragraph {
+function furtherSteps(report: ExplorationReport): Paragraph {
+  const { outcomes = [], isOutputVarying } = report;
   const schedule = isOutputVarying ? null : outcomes[0]?.schedule;
   const replay = schedule && {
     text: 'Replay an outcome by its number:',
     code: `trace-concurrency replay ${quoteForShell(showPath(schedule))}`,
   };
-  const all = fitsAllOrders && { text: 'This program is small. To try every order, add --all.' };
-  const next = state && {
-    text: 'To continue the search, add this option to the same command:',
-    code: `--continue ${quoteForShell(showPath(state))}`,
-  };
-  return [replay || [], all || [], next || []].flat().map((line) => ({ ...line, kind: 'item' }));
+  return [replay || [], furtherSearch(report)].flat().map((line) => ({ ...line, kind: 'item' }));
 }
 
-function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, { hasReset }: ExplorationReport): Paragraph {
+function furtherSearch(report: ExplorationReport): Paragraph {
+  if (isFaultsReport(report)) return [];
+  if (!isAllOrdersReport(report)) return report.fitsAllOrders ? [{ text: 'This program is small. To try every order, add --all.' }] : [];
+  if (report.state === undefined) return [];
+  const code = `--continue ${quoteForShell(showPath(report.state))}`;
+  return [{ text: 'To continue the search, add this option to the same command:', code }];
+}
+
+function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, report: ExplorationReport): Paragraph {
+  const hasReset = !isFaultsReport(report) && report.hasReset;
   const paths = [timelines?.passing, timelines?.failing].map((path) => path && quoteForShell(showPath(path)));
   const lines = [
     { text: 'Replay it:', code: `trace-concurrency replay ${quoteForShell(showPath(file))}` },

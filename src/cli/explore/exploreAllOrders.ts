@@ -5,7 +5,7 @@ import { explainOrder } from '../../explore/orders/explainOrder.ts';
 import { identifySearch, readSearchState, type SearchIdentity, saveSearch, statePathOf } from '../../host/explore/savedSearch.ts';
 import { describeObstacle } from '../../model/schedule/keptRunner.ts';
 import type { Limit } from '../../model/schedule/limits.ts';
-import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
+import type { AllOrdersReport, ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { OrderRunner, WarmRunDiffers } from './orderRunner.ts';
@@ -28,7 +28,7 @@ interface SavedState extends OrdersState {
 const runsBeforeFurtherJobs = 30;
 
 /** If it is canceled, returns what is known by then. @throws HostError */
-export async function exploreAllOrders(request: AllOrdersRequest, installation: Installation): Promise<ExplorationReport> {
+export async function exploreAllOrders(request: AllOrdersRequest, installation: Installation): Promise<AllOrdersReport> {
   const startMs = performance.now();
   // A file that was written just before has a time with a fraction.
   const startedAtMs = Date.now() + 1;
@@ -93,7 +93,7 @@ async function searchOrders(runner: OrderRunner, saved: SavedState | undefined, 
 }
 
 /** For a search that could have gone on. */
-function limitOf({ runs }: AllOrders, saved: SavedState | undefined, request: ExploreRequest): ExplorationReport['limit'] {
+function limitOf({ runs }: AllOrders, saved: SavedState | undefined, request: ExploreRequest): AllOrdersReport['limit'] {
   const { maxRuns, searchMs, signal } = request;
   if (signal.aborted) return undefined;
   const earlierRuns = saved?.outcomes.reduce((sum, outcome) => sum + outcome.runs, 0) ?? 0;

@@ -5,7 +5,7 @@ import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
 import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
 import { describeObstacle } from '../../model/schedule/keptRunner.ts';
-import { defaultAllOrdersMs, type ExplorationReport, type ExplorationVerdict } from '../../model/schedule/report.ts';
+import { type DelaysReport, defaultAllOrdersMs, type ExplorationVerdict, type SchedulesReport } from '../../model/schedule/report.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { exploreAllOrders } from './exploreAllOrders.ts';
@@ -36,13 +36,13 @@ export interface DelaysRequest extends ExploreRequest {
 const minShrinkingMs = 180_000;
 
 /** If it is canceled, returns what is known by then. @throws HostError */
-export async function exploreCommand(request: DelaysRequest, installation: Installation): Promise<ExplorationReport> {
+export async function exploreCommand(request: DelaysRequest, installation: Installation): Promise<SchedulesReport> {
   const report = await exploreDelays(request, installation);
   return report ?? exploreAllOrders({ ...request, maxRuns: null, searchMs: request.searchMs ?? defaultAllOrdersMs }, installation);
 }
 
 /** Resolves to null after the first run if the search of all orders takes over. */
-async function exploreDelays(request: DelaysRequest, installation: Installation): Promise<ExplorationReport | null> {
+async function exploreDelays(request: DelaysRequest, installation: Installation): Promise<DelaysReport | null> {
   const startMs = performance.now();
   const session = openSession(request, installation);
   const { command, path, saving } = session;
@@ -66,7 +66,7 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
       request.onInterim(reportOf({ kind: 'failure', failure: keepFailure(found, exploration.usualErrors, session) }, false));
     },
   });
-  const reportOf = (verdict: ExplorationVerdict, isFinal = true): ExplorationReport => ({
+  const reportOf = (verdict: ExplorationVerdict, isFinal = true): DelaysReport => ({
     version: 1,
     ...verdict,
     ...(isFinal && describeOutcomes(exploration, session)),
@@ -126,7 +126,7 @@ function createRunner(session: Session, keptRuns: KeptRuns): Runner {
 function describeOutcomes(
   exploration: Exploration,
   session: Session,
-): Pick<ExplorationReport, 'outcomes' | 'isOutputVarying' | 'fitsAllOrders'> {
+): Pick<DelaysReport, 'outcomes' | 'isOutputVarying' | 'fitsAllOrders'> {
   const { outcomes, usualErrors } = exploration;
   return {
     ...reportSeenOutcomes(outcomes, outcomeFilesOf(usualErrors, session)),

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { Outcomes, SeenOutcome } from '../../explore/outcomes.ts';
 import { outcomesFolderOf } from '../../host/explore/savedFailure.ts';
-import type { ExplorationReport, Outcome } from '../../model/schedule/report.ts';
+import type { ListedOutcomes, Outcome } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { maskSecrets } from '../../model/texts/secrets.ts';
 
@@ -17,10 +17,7 @@ export interface OutcomeFiles<AnyRun> {
 const maxOutputLines = 1000;
 
 /** For a search that has tried only some runs. A single outcome needs no schedule of its own. */
-export function reportSeenOutcomes<AnyRun>(
-  outcomes: Outcomes<AnyRun>,
-  files: OutcomeFiles<AnyRun>,
-): Pick<ExplorationReport, 'outcomes' | 'isOutputVarying'> {
+export function reportSeenOutcomes<AnyRun>(outcomes: Outcomes<AnyRun>, files: OutcomeFiles<AnyRun>): ListedOutcomes {
   const { isVarying, size } = outcomes;
   const seen = isVarying ? outcomes.listEndings() : outcomes.list();
   return { outcomes: reportOutcomes(seen, isVarying || size === 1 ? null : files), isOutputVarying: isVarying };

@@ -9,13 +9,7 @@ import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
-import type {
-  DecidingEvent,
-  ExplorationProgress,
-  ExplorationReport,
-  FailureExplanation,
-  FoundFailure,
-} from '../../model/schedule/report.ts';
+import type { DecidingEvent, DelaysReport, ExplorationProgress, FailureExplanation, FoundFailure } from '../../model/schedule/report.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { translateText } from '../../text/translate.ts';
@@ -36,7 +30,7 @@ export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'schedu
   readonly recordsTimelines: boolean;
   readonly onProgress: (progress: ExplorationProgress) => void;
   /** Gets what is known of a failure before the search has ended. Its schedule is saved by then. */
-  readonly onInterim?: ((report: ExplorationReport) => void) | undefined;
+  readonly onInterim?: ((report: DelaysReport) => void) | undefined;
 }
 
 export interface Session {

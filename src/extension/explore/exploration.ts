@@ -1,6 +1,6 @@
 // An exploration in the editor: what it runs, with which options, and its result.
 
-import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
+import type { FoundFailure, SchedulesReport } from '../../model/schedule/report.ts';
 import type { Program } from '../program.ts';
 
 export interface ExploredProgram extends Program {
@@ -21,7 +21,7 @@ export interface ExploreOptions {
 }
 
 export interface Exploration extends ExploreOptions {
-  readonly report: ExplorationReport;
+  readonly report: SchedulesReport;
   readonly isRunning?: boolean;
 }
 

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
 import { type CommandLineProcess, startCommandLine } from '../../host/system/commandLineProcess.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import type { ConsentQuestion, ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
+import type { ConsentQuestion, DelaysReport, ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { editorVariable } from '../../model/texts/audience.ts';
 import { formatCount } from '../../text/format.ts';
@@ -76,7 +76,7 @@ interface SearchRequest {
   readonly args: readonly string[];
   /** Shown during the baseline run. */
   readonly firstMessage: string;
-  readonly onInterim?: (report: ExplorationReport) => void;
+  readonly onInterim?: (report: DelaysReport) => void;
 }
 
 /** One search runs at a time, because each uses all processors. */
@@ -96,15 +96,15 @@ export async function searchAlone<Report>(search: () => Thenable<Report | null>)
   }
 }
 
-/** Resolves to null if nothing has run. @throws Error with the message of the command line */
-export function launchSearch(launcher: Launcher, request: SearchRequest): Promise<ExplorationReport | null> {
-  return searchAlone(() => searchWithProgress(launcher, request));
+/** `Report` must fit the mode in `request.args`. Resolves to null if nothing has run. @throws Error with the message of the command line */
+export function launchSearch<Report extends ExplorationReport>(launcher: Launcher, request: SearchRequest): Promise<Report | null> {
+  return searchAlone(() => searchWithProgress<Report>(launcher, request));
 }
 
-function searchWithProgress(
+function searchWithProgress<Report>(
   launcher: Launcher,
   { runs, seed, args, firstMessage, onInterim }: SearchRequest,
-): Thenable<ExplorationReport | null> {
+): Thenable<Report | null> {
   const limit = runs === null ? [] : ['--runs', String(runs)];
   const options = [...consentOptions(launcher), '--progress', '--out', newPaths(launcher).schedule, ...limit, '--seed', String(seed)];
   return withCancelableProgress(plainText(launcher.program.name), (signal, shown) => {
@@ -121,7 +121,7 @@ function searchWithProgress(
     };
     shown.report({ message: firstMessage });
     const command = launchCommand(launcher, ['explore', ...options, ...args], onProgress);
-    return readReport<ExplorationReport>(command, signal);
+    return readReport<Report>(command, signal);
   });
 }
 

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
-import type { FoundFailure } from '../../model/schedule/report.ts';
+import { type FoundFailure, isAllOrdersReport } from '../../model/schedule/report.ts';
 import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
 import type { Line, Paragraph } from '../../report/reportLines.ts';
 import { eventsOf, scheduleSearchReport } from '../../report/scheduleSearch.ts';
@@ -110,11 +110,14 @@ function furtherSearches({ program, seed, runs, strategy, report }: Exploration,
     follow: () => search({ program, ...options }, dependencies),
   });
   const links: Link[] = [];
-  if (report.state !== undefined) links.push(searchWith(t('Continue'), { seed, strategy: 'allOrders', continued: report.state }));
-  if (report.fitsAllOrders) links.push(searchWith(t('Try All Orders'), { strategy: 'allOrders' }));
-  if (report.kind === 'noFailure' && report.isComplete === false) links.push(searchWith(t('Try Random Delays'), { strategy: 'delays' }));
-  if (report.kind === 'noFailure' && report.isComplete === undefined)
-    links.push(searchWith(t('Try {0} More', formatCount(moreRuns)), { seed: seed + report.runs, runs: moreRuns, strategy: 'delays' }));
+  if (isAllOrdersReport(report)) {
+    if (report.state !== undefined) links.push(searchWith(t('Continue'), { seed, strategy: 'allOrders', continued: report.state }));
+    if (report.kind === 'noFailure' && !report.isComplete) links.push(searchWith(t('Try Random Delays'), { strategy: 'delays' }));
+  } else {
+    if (report.fitsAllOrders) links.push(searchWith(t('Try All Orders'), { strategy: 'allOrders' }));
+    if (report.kind === 'noFailure')
+      links.push(searchWith(t('Try {0} More', formatCount(moreRuns)), { seed: seed + report.runs, runs: moreRuns, strategy: 'delays' }));
+  }
   return [...links, searchWith(t('Search Again'), { seed, runs, strategy })];
 }
 

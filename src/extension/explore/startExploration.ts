@@ -1,6 +1,7 @@
 // Searches for a schedule that makes a test or a program fail.
 
 import * as vscode from 'vscode';
+import type { SchedulesReport } from '../../model/schedule/report.ts';
 import { readSettings } from '../settings.ts';
 import type { Exploration, ExploreOptions } from './exploration.ts';
 import { launchSearch, prepareLauncher, programArguments } from './launchSearch.ts';
@@ -21,7 +22,7 @@ export async function startExploration(request: WatchedRequest, context: vscode.
   const firstMessage = vscode.l10n.t('running the program once without added delays');
   const onInterim = (known: Exploration['report']): void =>
     request.onInterim({ ...launcher, program, runs, seed, strategy, report: known });
-  const report = await launchSearch(launcher, {
+  const report = await launchSearch<SchedulesReport>(launcher, {
     runs: strategy === 'allOrders' ? null : runs,
     seed,
     args: [...strategyOptions(request), ...resetOptions(program), ...programArguments(program)],

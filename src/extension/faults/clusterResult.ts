@@ -1,7 +1,7 @@
 // What the side bar shows about a simulated cluster: a run with its story, or a search that has found nothing.
 
 import type { FaultKind } from '../../model/kinds/faultKinds.ts';
-import type { ExplorationReport, StorySentence, TriedFaults } from '../../model/schedule/report.ts';
+import type { FaultsReport, StorySentence, TriedFaults } from '../../model/schedule/report.ts';
 import type { Program } from '../program.ts';
 
 export interface ClusterChecks {
@@ -34,7 +34,7 @@ export interface ToldRun {
 export interface ClusterResult {
   readonly program: Program;
   /** Absent unless a search has led to it. */
-  readonly search?: Search & { readonly report: ExplorationReport };
+  readonly search?: Search & { readonly report: FaultsReport };
   /** Null if the search has found no failure. */
   readonly run: ToldRun | null;
 }

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
-import type { ExplorationReport } from '../../model/schedule/report.ts';
+import type { FaultsReport } from '../../model/schedule/report.ts';
 import { argumentsOf, recordingOf } from '../choices.ts';
 import { type Launcher, launchSearch, prepareLauncher, programArguments } from '../explore/launchSearch.ts';
 import { choicesOf } from '../fields/programChoices.ts';
@@ -15,7 +15,7 @@ export async function searchFaults(search: Search, context: vscode.ExtensionCont
   const launcher = await prepareLauncher(program, context);
   if (launcher === null) return null;
   const args = ['--faults', kinds.join() || 'all', ...exploredArguments(launcher, checks)];
-  const report = await launchSearch(launcher, {
+  const report = await launchSearch<FaultsReport>(launcher, {
     runs,
     seed,
     args,
@@ -41,7 +41,7 @@ export function exploredArguments({ program, context }: Launcher, { invariants, 
   ];
 }
 
-function failingRun(report: ExplorationReport): ToldRun | null {
+function failingRun(report: FaultsReport): ToldRun | null {
   if (report.kind !== 'failure') return null;
   const { file, timelines, cluster } = report.failure;
   return {
@@ -50,6 +50,6 @@ function failingRun(report: ExplorationReport): ToldRun | null {
     other: timelines?.passing ?? null,
     hasFailed: true,
     sentences: cluster!.sentences,
-    doubts: report.tried!.doubts,
+    doubts: report.tried.doubts,
   };
 }

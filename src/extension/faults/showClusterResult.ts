@@ -55,9 +55,9 @@ function contentOf({ search, run }: ClusterResult, dependencies: SearchDependenc
     follow: () => searchAndShow({ ...search, seed: search.seed + report.runs, runs: moreRuns }, dependencies),
   };
   const choose = { label: t('Choose an Invariant…'), follow: () => searchWithOtherChecks(search, dependencies) };
-  const further = checksResults(report.tried!) ? [more, again] : [choose, more, again];
+  const further = checksResults(report.tried) ? [more, again] : [choose, more, again];
   return {
-    paragraphs: noteMissingTimeline(faultSearchReport(report, report.tried!), report),
+    paragraphs: noteMissingTimeline(faultSearchReport(report), report),
     actions: run === null ? further : [...runActions(run, t('Compare with the Passing Run'), dependencies), again],
     linksIn: (line) => (line.kind === 'outcome' ? outcomeLinks(line, report, (file) => showReplay(file, dependencies)) : linksIn(line)),
     output: report.kind === 'failure' ? report.failure.output : undefined,

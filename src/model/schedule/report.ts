@@ -149,7 +149,8 @@ export type ExplorationVerdict =
       readonly hasDeadlock?: boolean;
     };
 
-export type ExplorationReport = ExplorationVerdict & {
+/** The fields of every search. */
+interface Search {
   readonly version: 1;
   /** The number of schedules that were tried, without those for shrinking. */
   readonly runs: number;
@@ -160,34 +161,64 @@ export type ExplorationReport = ExplorationVerdict & {
   /** Why the verdict means less than it seems to. */
   readonly doubts: readonly TranslatableText[];
   /** Absolute paths of the files outside of the copy to which the program has written. A doubt names the first of them. */
-  readonly realFiles?: readonly string[];
-  /** These three are missing with `--faults`, which lets no run reach an outside server. */
-  readonly servers?: readonly OutsideServer[];
-  /** Whether a command of `--reset` has run before each run. */
-  readonly hasReset?: boolean;
-  /** Whether the first order has passed, and then failed on a server that other runs had used. */
-  readonly hasFailedOnUsedData?: boolean;
+  readonly realFiles: readonly string[];
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
   /** Set if a file of the search could not be written: the first such file, and the reason. `file` is null if it is missing too. */
   readonly unsaved?: string | undefined;
+}
+
+export interface ListedOutcomes {
+  /** Failures come first. */
+  readonly outcomes: readonly Outcome[];
+  /** Whether nearly every run has printed something else. `outcomes` then has one entry for each ending, without output. */
+  readonly isOutputVarying: boolean;
+}
+
+/** The fields of a search whose runs can reach outside servers. A simulated run can't. */
+export interface RealRuns {
+  readonly servers: readonly OutsideServer[];
+  /** Whether a command of `--reset` has run before each run. */
+  readonly hasReset: boolean;
   /** Set if the runs could not share a process: a sentence with the reason. */
   readonly freshProcesses?: TranslatableText | undefined;
-  /** Failures come first. Missing with `--faults`. */
-  readonly outcomes?: readonly Outcome[];
-  /** Set if nearly every run has printed something else. `outcomes` then has one entry for each ending, without output. */
-  readonly isOutputVarying?: boolean;
-  /** Without `--all`: set if the program is small, and has used nothing that `--all` could not order. */
+}
+
+/** A preliminary report has no outcomes yet, and no `fitsAllOrders`. */
+interface DelaysSearch extends Search, RealRuns, Partial<ListedOutcomes> {
+  /** Whether the first order has passed, and then failed on a server that other runs had used. */
+  readonly hasFailedOnUsedData: boolean;
+  /** Whether the program is small, and has used nothing that `--all` could not order. */
   readonly fitsAllOrders?: boolean;
-  /** Only with `--all`: whether all orders were tried. If not, `doubts` says why. */
-  readonly isComplete?: boolean;
-  /** Only with `--all`, if it has stopped early: the absolute path of the file for `--continue`. */
+}
+
+interface AllOrdersSearch extends Search, RealRuns, ListedOutcomes {
+  /** Whether all orders were tried. If not, `doubts` says why. */
+  readonly isComplete: boolean;
+  /** Set if the search has stopped early: the absolute path of the file for `--continue`. */
   readonly state?: string | undefined;
-  /** Only with `--all`: the limit of `--for` or `--runs`, if that has stopped it early. */
+  /** Set if the limit of `--for` or `--runs` has stopped the search early. */
   readonly limit?: { readonly ms: number } | { readonly runs: number } | undefined;
-  /** Only with `--faults`. */
-  readonly tried?: TriedFaults;
-};
+}
+
+interface FaultsSearch extends Search, ListedOutcomes {
+  readonly tried: TriedFaults;
+}
+
+export type DelaysReport = ExplorationVerdict & DelaysSearch;
+export type AllOrdersReport = ExplorationVerdict & AllOrdersSearch;
+export type FaultsReport = ExplorationVerdict & FaultsSearch;
+export type SchedulesReport = DelaysReport | AllOrdersReport;
+/** The JSON has no field that names the mode, so readers narrow with the two functions below. */
+export type ExplorationReport = SchedulesReport | FaultsReport;
+
+export function isAllOrdersReport(report: ExplorationReport): report is AllOrdersReport {
+  return 'isComplete' in report;
+}
+
+export function isFaultsReport(report: ExplorationReport): report is FaultsReport {
+  return 'tried' in report;
+}
 
 /** With `--json --progress`, each is printed to stderr as one line. `maxRuns` is null if only the time is limited. */
 export interface ExplorationProgress {
@@ -198,7 +229,7 @@ export interface ExplorationProgress {
   readonly outcomes?: number;
   readonly openOrders?: number;
   /** A line is repeated with what is known of a failure. Its schedule is saved, but a later report can refute it. */
-  readonly report?: ExplorationReport;
+  readonly report?: DelaysReport;
 }
 
 /** With `--json --ask`, it is printed to stderr as one line, and the command waits for "y" or "n" on the standard input. */

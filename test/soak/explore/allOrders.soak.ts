@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
+import type { AllOrdersReport } from '../../../src/model/schedule/report.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { findPlainOutcomes, generateProgram, outcomesIn, writeProgram } from '../../support/orderPrograms.ts';
 import { commandLine, type SoakResult } from '../soak.ts';
@@ -35,7 +35,7 @@ function compare(seed: number, cwd: string): SoakResult | null {
   const args = [commandLine, 'explore', '--all', '--json', '--no-timeline', '--for=10m', program.name];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
   if (stdout === '') return { text: `seed ${seed}: ${stderr}`, hasPassed: false };
-  const report = JSON.parse(stdout) as ExplorationReport;
+  const report = JSON.parse(stdout) as AllOrdersReport;
   const found = outcomesIn(report);
   const notes = [...report.doubts, report.freshProcesses ?? []].flat().map((text) => translateText(text));
   const text = `seed ${seed}: ${found.length} of ${expected.length} outcomes in ${report.runs} runs. ${notes.join(' ')}`;

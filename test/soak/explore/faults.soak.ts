@@ -9,7 +9,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checksumsOf } from '../../../src/explore/cluster/compareRuns.ts';
-import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
+import type { FaultsReport } from '../../../src/model/schedule/report.ts';
 import {
   lockstepPrograms,
   printedBy,
@@ -62,7 +62,7 @@ async function search(source: string, args: readonly string[], isBuggy: boolean,
     const path = join(cwd, `src/core/${change?.[0]}.ts`);
     if (change) writeFileSync(path, readFileSync(path, 'utf8').replace(change[1], change[2]));
     const { stdout, stderr } = cli('explore', '--faults=all', '--json', '--no-timeline', '--runs', runs, ...args);
-    const report = JSON.parse(stdout || assert.fail(stderr)) as ExplorationReport;
+    const report = JSON.parse(stdout || assert.fail(stderr)) as FaultsReport;
     assert.equal(report.kind, isBuggy ? 'failure' : 'noFailure', stdout.slice(0, 2000));
     if (report.kind !== 'failure') {
       assert.deepEqual(report, { ...report, unconfirmed: 0 });

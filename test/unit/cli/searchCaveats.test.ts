@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createGrowingText, explorationMarkdown } from '../../../src/cli/explore/explorationText.ts';
 import { noteMissingTimeline } from '../../../src/extension/explore/resultPage.ts';
-import type { ExplorationReport, TriedFaults } from '../../../src/model/schedule/report.ts';
+import { type ExplorationReport, isFaultsReport, type TriedFaults } from '../../../src/model/schedule/report.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import { faultSearchReport } from '../../../src/report/faultSearch.ts';
 import { scheduleSearchReport } from '../../../src/report/scheduleSearch.ts';
@@ -29,7 +29,7 @@ const written = { address: 'localhost:5432', protocol: 'Postgres', effect: 'writ
 const limits = ['always null', 'No node listens at 127.0.0.1:5432', 'could not apply', 'a node needs a process of its own'];
 
 function pageOf(report: ExplorationReport): string {
-  const paragraphs = report.tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, report.tried);
+  const paragraphs = isFaultsReport(report) ? faultSearchReport(report) : scheduleSearchReport(report);
   return renderResult(noteMissingTimeline(paragraphs, report));
 }
 

@@ -131,7 +131,7 @@ function printInTurn(early, final) {
   const addedText = createGrowingText({ ...styleFor(process.stdout), width: 200 });
   const reportOf = (story, timelines) => {
     const failure = { seed: 0, error: 'sold twice', file: 'a.json', story, timelines };
-    return { kind: 'failure', runs: 2, durationMs: 1, doubts: [], failure };
+    return { kind: 'failure', runs: 2, durationMs: 1, doubts: [], servers: [], failure };
   };
   return addedText(reportOf(early, null), false) + addedText(reportOf(final, { failing: 'a', passing: null, html: 'a.html' }), true);
 }

@@ -35,7 +35,7 @@ async function explore(timersMs: readonly number[], fails: (lateMs: number, runs
   });
   const print = (isFinal: boolean): void => {
     const { failure } = exploration;
-    const common = { version: 1, runs: 2, orders: 2, durationMs: runs, isCanceled: false, doubts: [], file: null } as const;
+    const common = { version: 1, runs: 2, orders: 2, durationMs: runs, isCanceled: false, doubts: [], file: null, servers: [] } as const;
     const report: ExplorationReport = failure
       ? {
           ...common,

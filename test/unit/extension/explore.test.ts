@@ -24,7 +24,9 @@ it.each([1])('saves %i', async () => {});`;
 
 describe('the result page', () => {
   const pageOf = (outcome: ExplorationVerdict, isCanceled = false, doubts: ExplorationReport['doubts'] = []): string =>
-    renderResult(scheduleSearchReport({ ...outcome, version: 1, runs: 100, orders: 7, durationMs: 2000, isCanceled, doubts, file: null }));
+    renderResult(
+      scheduleSearchReport({ ...outcome, version: 1, runs: 100, orders: 7, durationMs: 2000, isCanceled, doubts, file: null, servers: [] }),
+    );
 
   it('has the verdict first, then the actions, then one line for each outcome', () => {
     const outcomes = ['one', 'two'].map((text) => ({ text, kind: 'outcome' as const }));

@@ -7,7 +7,7 @@ import { afterAll, beforeEach, expect, it, vi } from 'vitest';
 import { runParagraphs, sentenceParts } from '../../../src/extension/faults/runStory.ts';
 import { faultOf, findSchedule } from '../../../src/extension/faults/scheduleFiles.ts';
 import { saveFailure } from '../../../src/host/explore/savedFailure.ts';
-import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
+import type { FaultsReport } from '../../../src/model/schedule/report.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import { isViewMessage } from '../../../src/protocol/editorMessages.ts';
 import { faultSearchReport } from '../../../src/report/faultSearch.ts';
@@ -109,7 +109,7 @@ it('a pass is green only without a doubt', () => {
     };
     const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false, tried: { ...tried, cutOffAfterMs: null } };
     const run = { schedule: 's', trace: null, other: null, hasFailed: false, sentences: [], doubts };
-    return [runParagraphs(run), faultSearchReport(report, report.tried)].map((paragraphs) => renderResult(paragraphs));
+    return [runParagraphs(run), faultSearchReport(report)].map((paragraphs) => renderResult(paragraphs));
   };
   for (const page of pagesWith([])) expect(page).toContain('class="good"');
   for (const page of pagesWith([translatableText('{0} was always {1}.', 'leader', 'null')]))
@@ -123,7 +123,7 @@ it.each([
 ])('a search for faults that has checked %j is green: %s. Otherwise it first says what it looked for', (checks, isGreen) => {
   const lists = { nodes: [], messages: [], invariants: [], failOn: [], refused: [], doubts: [] };
   const tried = { ...lists, faults: {}, simulatedMs: 1, cutOffAfterMs: null, ...checks };
-  const paragraphs = faultSearchReport({ kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false }, tried);
+  const paragraphs = faultSearchReport({ kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false, tried });
   expect(renderResult(paragraphs).includes('class="good"')).toBe(isGreen);
   expect(paragraphs[0][0].text).toMatch(isGreen ? /^No failure/ : /^The search looked only for crashes and hangs/);
 });
@@ -141,8 +141,8 @@ it('a canceled search without a failure says what it has tried', () => {
     doubts: [],
     cutOffAfterMs: null,
   };
-  const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: true, tried } as unknown as ExplorationReport;
-  const page = renderResult(faultSearchReport(report, report.tried!));
+  const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: true, tried } as unknown as FaultsReport;
+  const page = renderResult(faultSearchReport(report));
   expect(page).toMatch(
     /canceled.*No failure in 7 runs.*Nodes: a, b.*vote.*crashes \(4\).*exit codes.*No invariant was checked.*does not prove/s,
   );

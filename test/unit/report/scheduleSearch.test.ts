@@ -14,6 +14,7 @@ function linesOf(outcome: ExplorationVerdict) {
     isCanceled: false,
     doubts: [],
     file: null,
+    servers: [],
   }).flat();
 }
 

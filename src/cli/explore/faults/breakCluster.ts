@@ -19,7 +19,7 @@ import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
-import type { ExplorationReport, ExplorationVerdict, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
+import type { ExplorationVerdict, FaultsReport, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
 import { forAudience } from '../../../model/texts/audience.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
@@ -53,7 +53,7 @@ export async function breakCluster(
   request: BreakRequest,
   installation: Installation,
   startMs: number = performance.now(),
-): Promise<ExplorationReport> {
+): Promise<FaultsReport> {
   try {
     return await searchCluster(request, installation, startMs);
   } catch (error) {
@@ -68,7 +68,7 @@ function sessionRequestOf(request: BreakRequest, { preload, scheduler }: Install
   return { ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs };
 }
 
-async function searchCluster(request: BreakRequest, installation: Installation, startMs: number): Promise<ExplorationReport> {
+async function searchCluster(request: BreakRequest, installation: Installation, startMs: number): Promise<FaultsReport> {
   const path = prepareOutputPath('schedule', request.cwd, request.out, 'cluster');
   const saving = new Saving();
   const session = await Session.following(sessionRequestOf(request, installation), request.rules);
