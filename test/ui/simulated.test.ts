@@ -16,9 +16,9 @@ import { sliceDiagram } from '../../src/layout/diagram/sliceDiagram.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Fault } from '../../src/model/schedule/faults.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
-import { headlineOf } from '../../src/report/headline.ts';
 import { describePoint } from '../../src/viewmodel/diagram/describePoint.ts';
 import { makeFolder } from '../e2e/support/runs.ts';
+import { headlineWithoutPath } from '../support/runTime.ts';
 import { usualRules, withSession } from '../support/simulatedRuns.ts';
 import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
 
@@ -81,7 +81,7 @@ it('equal datagrams keep their arrows when one is repeated, one is lost, and one
 });
 
 it('a run without a verdict has its faults, but no finding, no killed node and nothing left', () => {
-  expect(headlineOf(overHttp, [], [])).toMatch(/^Simulated 1.00 s with 4 faults: \d+ messages among 3 nodes, 1 not delivered$/);
+  expect(headlineWithoutPath(overHttp)).toMatch(/^Simulated 1.00 s with 4 faults: \d+ messages among 3 nodes, 1 not delivered$/);
   expect([collectFindings(overHttp), findLeft(overHttp)]).toEqual([[], []]);
   const arrangement = arrangeTrace(overHttp, defaultDiagramOptions);
   const text = mermaidOf(arrangement.diagram, sliceDiagram(arrangement, arrangement.diagram, 1000));

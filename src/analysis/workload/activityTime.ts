@@ -230,7 +230,7 @@ function labelOfWait(trace: Trace, wait: WaitIndex, untilNs: Nanoseconds): PartL
   const location = sourceLocation(trace, waiter.source);
   const [{ label }] = labelTime(trace, {
     what: 'waited',
-    name: location === null ? '' : waiter.name,
+    name: waiter.name,
     location,
     thread: tasks.thread[waits.task[wait]],
     startNs: waits.startNs.at(wait),

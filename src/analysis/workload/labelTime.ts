@@ -88,7 +88,7 @@ function decideLabel(trace: Trace, step: TimedStep): NewLabel {
     case 'message':
       return labelOfBusyThread(trace, step) ?? labelOfMessage(trace, step);
     case 'ready':
-      return labelOfBusyThread(trace, step) ?? { kind: 'ready', name: functionOf(step), location };
+      return labelOfBusyThread(trace, step) ?? { kind: 'ready', ...waiterOf(step) };
     case 'blocked':
       return labelOfBusyThread(trace, step) ?? { kind: 'blocked', name: functionOf(step), location, detail: threadName(trace, thread) };
     case 'ran':
@@ -100,6 +100,11 @@ function decideLabel(trace: Trace, step: TimedStep): NewLabel {
 
 function functionOf({ name, location }: TimedStep): string {
   return location !== null && anonymous.test(name) ? '' : name;
+}
+
+/** A wait without a line has the name of a resource of Node.js, and is shown with its thread instead. */
+function waiterOf(step: TimedStep): Pick<NewLabel, 'name' | 'location'> {
+  return { name: step.location === null ? '' : functionOf(step), location: step.location };
 }
 
 function innerCodeOf(trace: Trace, { thread, startNs, endNs, row }: TimedStep): ReturnType<typeof synchronousCodeIn> {
@@ -137,16 +142,15 @@ function labelOfMessage(trace: Trace, { name, thread, row }: TimedStep): NewLabe
 }
 
 function labelOfWait(trace: Trace, step: PathStep): NewLabel {
-  const { row, location } = step;
-  const waiter = { name: functionOf(step), location };
+  const { row } = step;
+  const waiter = waiterOf(step);
   if (row === null) return { kind: 'wait', ...waiter };
   if (row.kind === 'event')
     return { kind: 'exit', name: threadName(trace, threadOfEvent(trace, trace.events.cause[row.index])), location: null };
   if (trace.waits.reason[row.index] === reasonCode['Atomics.wait']) return { kind: 'sleep', ...waiter };
 
   const command = commandOfStep(trace, step);
-  if (command !== null)
-    return { kind: commandKinds[command.basis], name: location === null ? '' : waiter.name, location, detail: command.name };
+  if (command !== null) return { kind: commandKinds[command.basis], ...waiter, detail: command.name };
   const beside = codeBesideTick(trace, step);
   if (beside !== null) return { kind: 'timerOrCode', ...waiter, detail: beside };
   const callback = callbackThatEnded(trace, row.index);

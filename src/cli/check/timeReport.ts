@@ -37,6 +37,7 @@ export interface ReportedTime {
 
 export interface ReportedStep extends OffCpu {
   readonly what: PathStep['what'];
+  readonly kind: PartKind;
   readonly name: string;
   readonly place: SourceLocation | null;
   readonly ns: Nanoseconds;
@@ -127,6 +128,7 @@ function reportStep({ first: { step, label }, time }: JoinedSteps): ReportedStep
   const detail = label.reason === undefined ? busyCode || label.detail : translateText(label.reason);
   return {
     what: step.what,
+    kind: label.kind,
     name: (isOwnCode && label.name) || step.name,
     place: isOwnCode ? label.location : step.location,
     ns: Math.round(ns),

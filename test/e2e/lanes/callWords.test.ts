@@ -3,11 +3,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { awaitedText } from '../../../src/analysis/blocks/awaitedCalls.ts';
 import { nearestUserCode } from '../../../src/analysis/blocks/nearestUserCode.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
 import { splitByWork } from '../../../src/analysis/time/threadWork.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { awaitedText } from '../../../src/layout/calls/labelWaits.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { wholeScope } from '../../../src/viewmodel/statistics/scope.ts';
 import { swimLaneRows } from '../../../src/viewmodel/swimLanes/swimLaneRows.ts';

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { isInPackage } from '../../../src/model/userCode.ts';
-import { headlineOf } from '../../../src/report/headline.ts';
 import { isWhole } from '../../../src/report/missing.ts';
+import { headlineWithoutPath } from '../../support/runTime.ts';
 import { record } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { check, writeProject } from './project.ts';
@@ -23,7 +23,7 @@ it('every report first says that none of the files was instrumented', async () =
   const { headline, missing } = createCheckReport(trace, null);
   expect(headline).toMatch(/^Incomplete/);
   for (const text of [stderr, stdout]) expect(text).toMatch(/^\s*Incomplete[^.]*\.\s+None of your files was instrumented.*--include/s);
-  for (const text of [missing[0], headlineOf(trace, [], [])]) expect(text).toMatch(/^None of your files was instrumented.*--include/s);
+  for (const text of [missing[0], headlineWithoutPath(trace)]) expect(text).toMatch(/^None of your files was instrumented.*--include/s);
   expect(isWhole(trace)).toBe(false);
 });
 

@@ -167,7 +167,7 @@ export async function runWith(options: readonly string[], { traced }: GeneratedP
     code,
     stderr,
     lines: stdout.split('\n'),
-    gaps: gaps.filter((gap) => !/^(?:--node-state|Some errors were not recorded)/.test(gap)),
+    gaps: gaps.filter((gap) => !/^(?:The state .+ is unknown, because|Some errors were not recorded)/.test(gap)),
   };
 }
 

@@ -4,14 +4,14 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { criticalPath, type PathEnd } from '../../../src/analysis/path/criticalPath.ts';
 import { needsProfile } from '../../../src/analysis/path/needsProfile.ts';
-import { condensePath, longestParts, type PathPart } from '../../../src/analysis/path/pathParts.ts';
 import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
+import { RunTime } from '../../../src/analysis/workload/runTime.ts';
 import { createCheckReport, extentOfPath } from '../../../src/cli/check/checkReport.ts';
+import { reportPath } from '../../../src/cli/check/timeReport.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { describeOutcome } from '../../../src/report/outcome.ts';
 import { denseKinds } from '../../support/dense/denseKinds.ts';
 import { denseTrace } from '../../support/dense/denseTrace.ts';
 import { framesOf, headers, randomRun } from '../../support/randomRuns.ts';
@@ -19,9 +19,18 @@ import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
 
 const normalExit = { atNs: 1e5, code: 0, signal: null };
-const stepToText = ({ what, name, location, ns }: PathPart): string =>
-  `${ns / 1000} ${what} ${name}${location === null ? '' : `:${location.line}`}`;
-const listSteps = (trace: Trace, end?: PathEnd): readonly string[] => condensePath(criticalPath(trace, end)).map(stepToText);
+function timeOf(trace: Trace, end?: PathEnd): RunTime {
+  const time = new RunTime(trace, criticalPath(trace, end));
+  for (let position = 0; position < time.path.length; position++) time.label(position);
+  return time;
+}
+const stepToText = ({ what, name, place, ns }): string => `${ns / 1000} ${what} ${name}${place === null ? '' : `:${place.line}`}`;
+const listSteps = (trace: Trace, end?: PathEnd): readonly string[] => reportPath(timeOf(trace, end)).map(stepToText);
+/** The first step of the largest part. */
+function largestOf(trace: Trace) {
+  const time = timeOf(trace);
+  return { ...[...time].find(({ label }) => label.id === time.parts[0].id).step, ns: time.parts[0].ns };
+}
 const idle = (ms: number): string => ' '.repeat(ms * 1000);
 const sleeps = 'enter(f) promise(p) init(t,Timeout) await(f,p)';
 const wakes = 'before(t) settle(p) after(t) resume(f) exit(f)';
@@ -112,7 +121,7 @@ describe('criticalPath', () => {
       records.end(endNs, 0, 0);
     });
     const trace = replay({ ...testManifest, ended: { ...normalExit, atNs: endNs } }, [thread]);
-    expect(longestParts(condensePath(criticalPath(trace)))[0]).toMatchObject(longest);
+    expect(largestOf(trace)).toMatchObject(longest);
   });
 
   it('is not called cut if it starts with the run', () => {
@@ -174,9 +183,9 @@ describe('criticalPath', () => {
   });
 
   it('keeps the short steps of code in its total', () => {
-    const path = criticalPath(traceFromText(`A: enter(f) ${idle(100)} promise(p) init(t,Timeout) await(f,p) ${wakes} exit`, normalExit));
-    const steps = [...path].filter(({ what, location }) => what === 'ran' && location?.line === 1);
-    expect(longestParts(condensePath(path))[0].ns).toBe(steps.reduce((sum, { startNs, endNs }) => sum + endNs - startNs, 0));
+    const time = timeOf(traceFromText(`A: enter(f) ${idle(100)} promise(p) init(t,Timeout) await(f,p) ${wakes} exit`, normalExit));
+    const steps = [...time.path].filter(({ what, location }) => what === 'ran' && location?.line === 1);
+    expect(Math.max(...reportPath(time).map(({ ns }) => ns))).toBe(steps.reduce((sum, { startNs, endNs }) => sum + endNs - startNs, 0));
   });
 
   it('asks for CPU samples if its threads compute in turn', () => {
@@ -197,12 +206,11 @@ describe('criticalPath', () => {
   });
 
   it('does not explain a killed run with a wait that was over', () => {
-    const { header } = traceFromText('A: a', { atNs: 3e9, code: null, signal: 'SIGINT' });
-    const timer: PathPart = { what: 'waited', name: 'setTimeout', location: { file: '/a.js', line: 1, column: 1 }, ns: 2e9 };
-    expect(describeOutcome(header, [timer, { what: 'waited', name: 'A', location: null, ns: 1e9 }])).toBe(
-      'Stopped by SIGINT after 3.00 s.',
-    );
-    expect(describeOutcome(header, [timer])).toContain('of which');
+    const outcomeOf = (drawing: string) =>
+      createCheckReport(traceFromText(drawing, { atNs: 30e6, code: null, signal: 'SIGINT' }), null).outcome;
+    const waitsForever = 'enter(g) promise(q) await(g,q)';
+    expect(outcomeOf(`A: ${sleeps} ${idle(20)} ${wakes} ${waitsForever} ${idle(9)} a`)).toBe('Stopped by SIGINT after 30.0 ms.');
+    expect(outcomeOf(`A: ${sleeps} ${idle(29)} a`)).toContain('of which');
   });
 
   it('sees no head start if a slow block both starts a timer and awaits it', () => {
@@ -228,7 +236,7 @@ describe('criticalPath', () => {
     ['ignores a stall that ended before a timer was due', 5, 'waited'],
   ])('%s', (_, breakMs, what) => {
     const trace = traceFromText(`A: init(u,Timeout) ${sleeps} before(u) ${idle(30)} after(u) ${idle(breakMs)} ${wakes} exit`, normalExit);
-    expect(longestParts(condensePath(criticalPath(trace)))[0].what).toBe(what);
+    expect(largestOf(trace).what).toBe(what);
   });
 
   it.each([
@@ -295,13 +303,6 @@ describe('criticalPath', () => {
         expect(savingIfHalved(trace, [...Array(trace.waits.count).keys()]) ?? 0).toBeLessThanOrEqual(trace.header.durationNs);
       }),
     );
-  });
-});
-
-describe('longestParts', () => {
-  it('adds up the steps of the same code', () => {
-    const step = (name: string, ns: number): PathPart => ({ what: 'ran', name, location: null, ns });
-    expect(longestParts([step('f', 4), step('g', 5), step('f', 3)])).toEqual([step('f', 7), step('g', 5)]);
   });
 });
 

@@ -174,12 +174,13 @@ describe('collectFindings, for stalls', () => {
     expect(translateText(finding.message)).toBe('f blocked the event loop 2 times, for up to 300 ms (359 ms in total).');
     expect(finding.evidence.map(({ index }) => trace.spans.startNs.at(index))).toEqual([100e6, 1e6]);
 
-    const onBusyMachine = { ...trace, spans: { ...trace.spans, waitedNs: Float64Array.of(0, 200e6) } };
-    const [delayed] = collectFindings(onBusyMachine);
-    expect(delayed.severity).toBe('information');
-    expect(translateText(delayed.message)).toBe(
-      'f blocked the event loop 2 times, for up to 300 ms (359 ms in total). Its thread waited for a CPU for 200 ms of that time.',
+    const afterCpuWait = (ns: number) => collectFindings({ ...trace, spans: { ...trace.spans, waitedNs: Float64Array.of(0, ns) } })[0];
+    expect(afterCpuWait(140e6).severity).toBe('information');
+    expect(translateText(afterCpuWait(140e6).message)).toBe(
+      'f blocked the event loop 2 times, for up to 300 ms (359 ms in total). Its thread waited for a CPU for 140 ms of that time.',
     );
+    // The longer stall was mostly a wait for a CPU.
+    expect(translateText(afterCpuWait(200e6).message)).toBe('f blocked the event loop for 59.0 ms.');
   });
 
   it('counts a stall that several calls of the function share', () => {

@@ -7,8 +7,8 @@ import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { codeOf, counterKinds, spanKinds } from '../../../src/model/vocabulary.ts';
 import { replay } from '../../../src/replay/replay.ts';
-import { headlineOf } from '../../../src/report/headline.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { headlineWithoutPath } from '../../support/runTime.ts';
 
 function traceOf(signal: string, heapBytes: number, isBlocked: boolean, collection = 'minor'): Trace {
   const thread = segmentOf({ heapLimitBytes: 100e6 }, (records) => {
@@ -37,7 +37,7 @@ describe('a process that ends without a record', () => {
 
   it('has its heap in the headline if that stayed full after a major collection', () => {
     const trace = traceOf('unknown', 99e6, false, 'major');
-    expect(headlineOf(trace, collectFindings(trace), [])).toBe('Ended after 2.00 s with its heap near the limit');
+    expect(headlineWithoutPath(trace, collectFindings(trace))).toBe('Ended after 2.00 s with its heap near the limit');
   });
 
   it('has the row of its heap right below its thread, if that was full', () => {
@@ -71,7 +71,7 @@ it.each([
   const trace = replay({ ...testManifest, ended: { atNs: 2e9, code: null, signal } }, [parent, child]);
   const findings = collectFindings(trace);
   expect(findings.map(({ rule }) => rule)).toEqual(expected);
-  expect(headlineOf(trace, findings, [])).not.toContain('heap');
+  expect(headlineWithoutPath(trace, findings)).not.toContain('heap');
 });
 
 it.each([

@@ -163,27 +163,38 @@ describe('a run that has waited for a CPU', () => {
 
   it.each([
     [{ others: 7 }, 'its threads needed more CPUs, and had to share 2'],
-    [{ others: 3 }, 'its threads needed more CPUs, and had to share 2 with other programs'],
     [{ machine: { controlGroup: { version: 2, cpus: 0.25, memoryBytes: null } } }, 'the CPU quota of its container (0.25) was used up'],
-    [{}, 'the machine was busy'],
   ])('says why in both headlines: %j', (more, cause) => {
     const trace = runOf(busy, { ...starved, ...more });
     const text = `2.00 s, of which 1.50 s went into waiting for a CPU: ${cause}`;
     expect([headlineOf(trace), createCheckReport(trace, null).outcome]).toEqual([text, `Exit code 0 after ${text}.`]);
   });
 
-  it('says so after a run of many short callbacks, which is explained by its sums', () => {
+  it.each([
+    [{ others: 3 }, 'its threads needed more CPUs, and had to share 2 with other programs'],
+    [{}, 'the machine was busy'],
+  ])('names its code first, and has a note on a busy machine: %j', (more, cause) => {
+    const trace = runOf(busy, { ...starved, ...more });
+    const { outcome, cpuNote } = createCheckReport(trace, null);
+    const text = '2.00 s, of which 2.00 s went into the code of app.ts (app.ts:1) (75% waiting for a CPU)';
+    expect([headlineOf(trace), outcome, cpuNote]).toEqual([
+      text,
+      `Exit code 0 after ${text}.`,
+      `app.ts waited 1.50 s for a CPU: ${cause}.`,
+    ]);
+  });
+
+  it('says so after a run of many short callbacks', () => {
     const trace = runOf((records) => {
       for (let atMs = 0; atMs < 2000; atMs += 0.5) callback(records, atMs, atMs + 0.5);
     }, starved);
-    const { criticalPath, outcome } = createCheckReport(trace, null, { isBrief: true });
-    expect([criticalPath, outcome]).toEqual([[], expect.stringContaining('of which 1.50 s went into waiting for a CPU')]);
+    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toContain('(75% waiting for a CPU)');
   });
 
   it.each([
-    [0, '2.00 s, with 1 finding', expect.stringContaining('the machine was busy')],
+    [0, expect.stringContaining('went into the code of app.ts'), expect.stringContaining('the machine was busy')],
     [7, expect.stringContaining('its threads needed more CPUs'), undefined],
-  ])('names a finding before a busy machine, but not before its own threads: %i others', (others, headline, note) => {
+  ])('has a note on a busy machine in the timeline, but not on its own threads: %i others', (others, headline, note) => {
     const finding = {
       id: 'slow',
       rule: 'slow-await',
@@ -216,7 +227,7 @@ describe('a stop of the process', () => {
   it('is no stall, and has its own step on the critical path', () => {
     const trace = runOf(stalled(990));
     expect([spansOf(trace, spanCode.stall), statesOf(trace, 0, 1000)]).toEqual([[], { running: 10, stopped: 990 }]);
-    expect(createCheckReport(trace, null).outcome).toMatch(/of which the process of .+ was stopped for 990 ms\.$/);
+    expect(createCheckReport(trace, null).outcome).toMatch(/of which 990 ms went into a suspension .* of the process/);
     expect(headlineOf(trace)).toMatch(/990 ms went into a suspension .* of the process/);
   });
 
@@ -284,7 +295,7 @@ describe('steal time', () => {
   it('is a wait for a CPU if it explains what a callback lacks', () => {
     const trace = runOf(busy, { running: [[2000, 0.5]], stolen: [[2000, 0.6]] });
     expect(statesOf(trace)).toEqual({ running: 1000, cpuWait: 1000 });
-    expect(createCheckReport(trace, null).outcome).toContain('the host of its virtual machine was busy');
+    expect(createCheckReport(trace, null).cpuNote).toContain('the host of its virtual machine was busy');
   });
 
   it('leaves a part unexplained if the thread has also slept', () => {

@@ -6,13 +6,14 @@ import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { withPresumedCall } from '../../../src/analysis/rules/presumedCalls.ts';
 import { serviceWaitOf, unansweredTime } from '../../../src/analysis/services/serviceWaits.ts';
-import { detailOfStep } from '../../../src/cli/check/detailOfStep.ts';
+import { labelTime } from '../../../src/analysis/workload/labelTime.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import type { CommandStep } from '../../../src/model/kinds/serviceKinds.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { unknownAwaited } from '../../../src/model/wire/records.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { actionOfLabel } from '../../../src/report/actions.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
@@ -51,10 +52,9 @@ it('a command whose answer hides its outcome is answered, and explains its wait'
 
 it('a presumed command is worded as such in the critical path', () => {
   const trace = traceWith('succeeded', 1);
-  const details = [...criticalPath(trace, { kind: 'task', index: trace.tasks.count - 1 })].flatMap(
-    (step) => detailOfStep(trace, step).detail ?? [],
-  );
-  expect(details).toEqual([expect.stringMatching(/^probably for /)]);
+  const times = [...criticalPath(trace, { kind: 'task', index: trace.tasks.count - 1 })].flatMap((step) => labelTime(trace, step));
+  const detailed = times.filter(({ label }) => label.detail !== '');
+  expect(detailed.map(({ label }) => actionOfLabel(trace, label, 0).label)).toEqual([expect.stringContaining(', probably for ')]);
 });
 
 it('a presumed command is worded as such in the description of a hang', () => {

@@ -9,7 +9,7 @@ import type { RunManifest } from '../../../src/model/contract/launch.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { testManifest } from '../../support/recordStream.ts';
 import { storedTrace } from '../../support/storedRuleTraces.ts';
-import { segmentsFromText } from '../../support/traceFromText.ts';
+import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
 
 const trigger = { kind: 'slow-request', atNs: 1e9, durationNs: 900e6, detail: 'GET /cart' } as const;
 const segments = segmentsFromText('A: init(t,Timeout)     before(t) a after(t)');
@@ -28,13 +28,14 @@ it('a saved trace without findings starts with its trigger', () => {
 const style = { ...styleFor(process.stdout), width: 200 };
 
 it('the critical path has one row for all steps at a line, the longest first', () => {
-  const step = (line: number, column: number, ns: number) =>
-    ({ what: 'waited', name: 'f', place: { file: 'a.ts', line, column }, ns }) as const;
-  const criticalPath = [step(1, 1, 100e6), ...Array.from({ length: 400 }, (_, at) => step(2, at % 2, 1e6))];
-  const report = { ...createCheckReport(replay(testManifest, segments), null), criticalPath };
-  const rows = checkLines(report, style).filter((line) => line.includes('a.ts'));
-  expect(rows).toEqual([expect.stringMatching(/400 ms +80% +waited +f +\S*a.ts:2$/), expect.stringMatching(/100 ms +20% .*a.ts:1$/)]);
-  expect(checkMarkdown(report, ['a.ts'])).toContain('- 400 ms waited: f');
+  const wait = (name: string, at: number, length: number) =>
+    `promise(p${at}) init(t${at},Timeout) await(${name},p${at}) ${' '.repeat(length)} before(t${at}) settle(p${at}) after(t${at}) resume(${name})`;
+  const repeats = [1, 2, 3, 4].map((at) => wait('g', at, 1000)).join(' ');
+  const drawing = `A: enter(f) ${wait('f', 0, 2000)} exit(f) enter(g) ${repeats} exit(g) exit`;
+  const report = createCheckReport(traceFromText(drawing, { atNs: 7e6, code: 0, signal: null }), null);
+  const rows = checkLines(report, style).filter((line) => line.includes('waited for a timer'));
+  expect(rows).toEqual([expect.stringMatching(/ 4\.\d+ ms +\d+% +g waited/), expect.stringMatching(/ 2\.\d+ ms +\d+% +f waited/)]);
+  expect(checkMarkdown(report, ['a.ts'])).toMatch(/- 4\.\d+ ms g waited for a timer/);
 });
 
 it('a deadlock is shown as its cycle, with the locks that each party holds and wants', () => {

@@ -61,7 +61,7 @@ describe('a flow', () => {
       '    └ job pay/charge | Queue | queued 70.0 ms, while its consumers worked on 1 job',
       '      └ charge | worker | done | 20.0 ms | "mailed order 7" · /app/app.ts:2',
       '',
-      'This flow spent 370 ms of its 400 ms in queues and back-off. The longest wait was 200 ms in pay, whose consumers worked on 1 job meanwhile, at most 1 at a time.',
+      'This flow took 400 ms, of which 270 ms went into waiting in the queue pay. The longest wait was 200 ms in pay, whose consumers worked on 1 job meanwhile, at most 1 at a time.',
     ]);
   });
 
@@ -91,7 +91,8 @@ describe('a flow', () => {
       '   charge, attempt 2 | done | 10.0 ms | after 100 ms of back-off and queue',
       '    job pay/charge | 90.0 ms | queued 70.0 ms, while its consumers worked on 1 job',
       '     charge | done | 20.0 ms | “mailed order 7”',
-      'This flow spent 370 ms of its 400 ms in queues and back-off.',
+      'This flow took 400 ms, of which 270 ms went into waiting in the queue',
+      'pay.',
       'The longest wait was 200 ms in pay, whose consumers worked on 1 job',
       'meanwhile, at most 1 at a time.',
     ]);
@@ -103,7 +104,9 @@ describe('a flow', () => {
   });
 
   it('is named by the report of a run, which counts a retried job once', () => {
-    expect(flowLines(orders, 'a.ctrace', style)[0]).toContain('is POST /orders, which responded after 1.00 ms. This flow spent 370 ms');
+    expect(flowLines(orders, 'a.ctrace', style)[0]).toContain(
+      'is POST /orders, which responded after 1.00 ms. This flow took 400 ms, of which 270 ms',
+    );
     expect(countRequests(orders)).toBe('2 requests, 3 jobs');
   });
 

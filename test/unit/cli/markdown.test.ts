@@ -21,7 +21,7 @@ function reportOf(text: string, length: number): CheckReport {
     ...failed,
     outcome: `${text}.`,
     findings: many((at) => ({ ...finding, evidence: [`w${at}`] })),
-    criticalPath: many((at) => ({ what: 'waited', name: text + at, place, ns: 1 })),
+    time: { of: 'run', ns: 1, main: null, parts: many((at) => ({ kind: 'wait', label: text + at, place, ns: 1 })) },
     missing: many(() => text),
   };
 }

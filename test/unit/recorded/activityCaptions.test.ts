@@ -64,9 +64,9 @@ it('a 404 is no failure of the server', async () => {
   ]);
 });
 
-it('the longest wait is named by the innermost call, also if its promise was only returned', async () => {
+it('the largest part is named by the innermost call, also if its promise was only returned', async () => {
   const { lane } = await lanesOf('shop.mjs', shop);
-  expect(lane('GET /cover').caption.text).toMatch(/^await fetchCover\(\) {2}\d/);
+  expect(lane('GET /cover').caption.text).toMatch(/^fetchCover waited for a timer {2}\d/);
 });
 
 it('only a failed test has the flag of an error', async () => {

@@ -8,7 +8,7 @@ import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { describeStep } from '../../../src/viewmodel/causes/describeStep.ts';
 import { createStory, storyInputOf } from '../../../src/viewmodel/run/createStory.ts';
-import { criticalSteps } from '../../../src/viewmodel/run/criticalSteps.ts';
+import { actionsOnPath } from '../../support/runTime.ts';
 import { programFiles, traceOfRun } from '../../support/storedRuns.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 
@@ -18,7 +18,7 @@ async function traceOf(program: string, ...args: readonly string[]): Promise<Tra
   return trace;
 }
 
-const pathOf = (trace: Trace): readonly string[] => [...withoutPauses(criticalSteps(trace))].map(({ action }) => action.label);
+const pathOf = (trace: Trace): readonly string[] => actionsOnPath(trace).map((action) => action.label);
 
 describe('an accepted connection', () => {
   it.each(['http', 'tcp', 'unix', 'http2'])('over %s leads back to the client that connected', async (transport) => {
@@ -44,9 +44,7 @@ describe('a timer before a callback with an unknown cause', () => {
 
   it('is marked as a guess if it did I/O, which may have been the cause', async () => {
     const trace = await traceOf('unrelatedTimer.mjs', 'io');
-    const steps = [...withoutPauses(criticalSteps(trace))];
-    const guesses = steps.filter(({ presumesTimer }) => presumesTimer).map(({ action }) => action.label);
-    expect(guesses).toEqual(['unrelatedTimer.mjs waited for an unknown cause']);
+    expect(pathOf(trace).filter((label) => label.endsWith('unknown cause'))).toEqual(['unrelatedTimer.mjs waited for an unknown cause']);
     const { timeSpent } = withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun;
     expect(timeSpent.note).toContain('The timer that fired before it may be unrelated.');
   });

@@ -3,14 +3,13 @@
 import { expect, it } from 'vitest';
 import { retriesOf } from '../../../src/analysis/calls/retries.ts';
 import { findCauses } from '../../../src/analysis/causes/findCauses.ts';
-import { withoutPauses } from '../../../src/analysis/pausable.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { linkSecretVariable } from '../../../src/model/contract/launch.ts';
 import { anchorOf } from '../../../src/viewmodel/causes/anchor.ts';
 import { describeStep } from '../../../src/viewmodel/causes/describeStep.ts';
-import { criticalSteps } from '../../../src/viewmodel/run/criticalSteps.ts';
+import { actionsOnPath } from '../../support/runTime.ts';
 import { startProxy } from '../../support/startProxy.ts';
 import { programFiles, traceOfRun } from '../../support/storedRuns.ts';
 
@@ -19,15 +18,15 @@ const traceOf = (file: string, rest = {}) => traceOfRun({ files: programFiles('o
 
 it('the timers between the attempts of a call are back-offs', async () => {
   const trace = await traceOf('retries.mjs');
-  const labels = [...withoutPauses(criticalSteps(trace))].map(({ action }) => withoutPort(action.label));
+  const labels = actionsOnPath(trace).map((action) => withoutPort(action.label));
   expect([...new Set(labels.filter((label) => /^retry .*(?:timer|backed)/.test(label)))]).toEqual([
     'retry backed off after HTTP 429 from GET HOST/users/:id',
     'retry backed off after HTTP 503 from GET HOST/stock',
   ]);
-  const details = createCheckReport(trace, null).criticalPath.map(({ detail }) => withoutPort(detail ?? ''));
-  expect([...new Set(details.filter((detail) => detail.includes('back-off')))]).toEqual([
-    'in a back-off after HTTP 429 from GET HOST/users/:id',
-    'in a back-off after HTTP 503 from GET HOST/stock',
+  const backOffs = createCheckReport(trace, null).criticalPath.filter(({ kind }) => kind === 'backOff');
+  expect([...new Set(backOffs.map(({ detail }) => withoutPort(detail)))]).toEqual([
+    'HTTP 429 from GET HOST/users/:id',
+    'HTTP 503 from GET HOST/stock',
   ]);
 });
 

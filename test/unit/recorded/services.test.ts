@@ -130,7 +130,7 @@ describe('the commands of services', () => {
   it('names the command and the line that a run has waited for', async () => {
     const trace = await casesOf('loads', ['slowStatement']);
     expect(createCheckReport(trace, null).criticalPath).toContainEqual(
-      expect.objectContaining({ name: 'archive', detail: 'for Postgres SELECT pg_am' }),
+      expect.objectContaining({ name: 'archive', detail: 'Postgres SELECT pg_am' }),
     );
   });
 

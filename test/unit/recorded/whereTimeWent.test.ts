@@ -18,9 +18,9 @@ import { translateText } from '../../../src/text/translate.ts';
 import { describeDelay } from '../../../src/viewmodel/busyText.ts';
 import { waitSentence } from '../../../src/viewmodel/detail/waitTarget.ts';
 import { plainText } from '../../../src/viewmodel/labels.ts';
-import { criticalSteps } from '../../../src/viewmodel/run/criticalSteps.ts';
 import { routesOf } from '../../../src/viewmodel/run/routes.ts';
 import { noStalls } from '../../support/anySpeed.ts';
+import { actionsOnPath } from '../../support/runTime.ts';
 import { storedCwd, traceOfRun } from '../../support/storedRuns.ts';
 
 const routesIn = (trace: Trace) => routesOf(trace, withoutPauses(timeOfRequests(trace)));
@@ -163,12 +163,12 @@ if (isMainThread) {
   const poll = () => { if (Atomics.add(cells, 1, 1) === 3) parentPort.postMessage(cells); return Atomics.notify(cells, 0) > 0; };
   ${loop}
 }`);
-  expect(Array.from(withoutPauses(criticalSteps(trace)), ({ action }) => action.cost).join()).toMatch(
-    /running work or waiting for a repeating timer/,
-  );
-  expect(createCheckReport(trace, null).criticalPath.map(({ detail }) => detail)).toContain(
-    'for a repeating timer, or for work in another thread',
-  );
+  expect(
+    actionsOnPath(trace)
+      .map(({ cost }) => cost)
+      .join(),
+  ).toMatch(/running work or waiting for a repeating timer/);
+  expect(createCheckReport(trace, null).criticalPath).toContainEqual(expect.objectContaining({ kind: 'timerOrCode', detail: 'work' }));
 });
 
 it('a worker stays on the critical path if its port closes before it has ended', async () => {
@@ -207,10 +207,8 @@ it('a prediction counts an await and its timer once, and needs a process that ha
 it('the waits of two threads at one line are one part of the time', async () => {
   const { trace } = await traceOf(`
 setTimeout(() => { if (isMainThread) globalThis.worker = new Worker(import.meta.filename); }, 400);`);
-  const costs = Array.from(withoutPauses(criticalSteps(trace)), ({ action }) => action).filter(({ cost }) =>
-    cost.startsWith('waiting for timers'),
-  );
-  expect(new Set(costs.map(({ cost }) => cost))).toEqual(new Set(['waiting for timers in app.mjs']));
+  const timers = createCheckReport(trace, null).time.parts.filter(({ kind }) => kind === 'timer');
+  expect(timers.map(({ label }) => label)).toEqual(['app.mjs waited for a timer']);
 });
 
 it('the record of a slow turn does not make top-level code run until the next callback', async () => {
@@ -232,9 +230,7 @@ await Promise.all([victim(), lock()]);`);
   expect(plainText(waitSentence(new TraceIndex(trace), lastWaitOf('victim')))).toMatch(
     /mostly for its thread, which was busy with lock \(/,
   );
-  expect(createCheckReport(trace, null).criticalPath).toContainEqual(
-    expect.objectContaining({ detail: 'because its thread was busy with lock' }),
-  );
+  expect(createCheckReport(trace, null).criticalPath).toContainEqual(expect.objectContaining({ kind: 'blocked', detail: 'lock' }));
 });
 
 it('a timer is waited for until it is due, although its thread was busy for most of that time', async () => {

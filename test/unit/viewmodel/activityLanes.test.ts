@@ -49,7 +49,7 @@ const orders = traceOf((records) => {
 it('a request has a lane with its status, its duration and its largest part, which can be code', () => {
   expect(linesOf(layoutOf(orders))).toEqual([
     'GET /1 | 200 | 1.00 ms | handle ran  1.00 ms',
-    'GET /2 | 200 | 925 ms | await rate()  900 ms',
+    'GET /2 | 200 | 925 ms | rate waited  900 ms',
   ]);
 });
 

@@ -9,8 +9,8 @@ import { markCode } from '../../../../src/model/codes.ts';
 import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { mergeRuns } from '../../../../src/replay/machines/mergeRuns.ts';
 import { replay } from '../../../../src/replay/replay.ts';
-import { headlineOf } from '../../../../src/report/headline.ts';
 import { describeEnd, describeOutcome } from '../../../../src/report/outcome.ts';
+import { headlineWithoutPath } from '../../../support/runTime.ts';
 import { exchangesEvery, type SimulatedConnection, type SimulatedMachine, simulateMachines } from '../../../support/simulatedMachines.ts';
 
 const second = 1e9;
@@ -34,7 +34,7 @@ it('counts the time of a trigger from the start of its own run', () => {
 
 it('says how long the run took that has failed', () => {
   const trace = merged({}, { manifest: { startedAt, ended: { atNs: 9 * second, code: 1, signal: null } } });
-  expect(headlineOf(trace, [], [])).toBe('Failed after 9.00 s: exit code 1');
+  expect(headlineWithoutPath(trace)).toBe('Failed after 9.00 s: exit code 1');
 });
 
 it('does not explain an exit code with the error of another run', () => {

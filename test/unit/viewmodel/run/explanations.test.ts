@@ -12,9 +12,9 @@ import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, counterKinds, markKinds, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';
-import { headlineOf } from '../../../../src/report/headline.ts';
 import { createStory, storyInputOf } from '../../../../src/viewmodel/run/createStory.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
+import { headlineWithoutPath } from '../../../support/runTime.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
 const storyOf = (trace: Trace) => withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun;
@@ -38,7 +38,7 @@ it.each([
   ['not-awaited', 'warning', 13, 'Failed after 2.00 s: exit code 13'],
 ])('the headline for %s (%s) and exit code %i is "%s"', (rule, severity, code, headline) => {
   const evidence: Finding['evidence'] = [{ kind: 'task', index: 0 }];
-  expect(headlineOf(traceFromText('A: a', exit(code)), [{ rule, severity, evidence } as Finding], [])).toBe(headline);
+  expect(headlineWithoutPath(traceFromText('A: a', exit(code)), [{ rule, severity, evidence } as Finding])).toBe(headline);
 });
 
 it('a run with code that was not instrumented gets no all-clear, and says which code and why', () => {
@@ -88,7 +88,7 @@ it('a synchronous function that blocked a callback of Node.js is named in the he
   });
   const index = new TraceIndex(trace);
   const tile = layoutTile(index, layoutRows(index, defaultRowOptions), { fromNs: 0, toNs: 2e9, firstRow: 0, endRow: 3, nsPerPixel: 2e6 });
-  expect(storyOf(trace).headline).toBe('2.00 s, of which 1.00 s went into running hash');
+  expect(storyOf(trace).headline).toBe('2.00 s, of which 1.00 s went into running hash (app.ts:3)');
   expect(tile.threads[0].labels.map(({ texts }) => texts.at(-1))).toEqual(['hash']);
 });
 

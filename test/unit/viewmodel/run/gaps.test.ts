@@ -12,11 +12,11 @@ import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { activityOutcomes, codeOf, type GapReason, gapReasons, type SpanKind, spanKinds } from '../../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../../src/replay/replay.ts';
-import { headlineOf } from '../../../../src/report/headline.ts';
 import { translateText } from '../../../../src/text/translate.ts';
 import { describeLane } from '../../../../src/viewmodel/detail/describeLane.ts';
 import { noColors } from '../../../support/noColors.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
+import { headlineWithoutPath } from '../../../support/runTime.ts';
 
 const second = 1e9;
 const stopped = { ended: { atNs: 10 * second, code: null, signal: 'SIGINT' } };
@@ -69,7 +69,7 @@ describe('the headline', () => {
       addGap(records, 0, 8);
       addActivity(records, kind, 9);
     }, manifest);
-    expect(headlineOf(trace, [], [])).toBe(headline);
+    expect(headlineWithoutPath(trace)).toBe(headline);
   });
 
   it('gives a lower bound if several threads have served requests, because their gaps differ', () => {
@@ -78,7 +78,7 @@ describe('the headline', () => {
       addActivity(records, 'request', 1);
       records.gapStart(3 * second, codeOf(gapReasons, 'rate'));
     });
-    expect(headlineOf(replay({ ...testManifest, ...stopped }, [main, worker]), [], [])).toBe('Handled at least 2 requests in 10.0 s');
+    expect(headlineWithoutPath(replay({ ...testManifest, ...stopped }, [main, worker]), [])).toBe('Handled at least 2 requests in 10.0 s');
   });
 
   it('does not count the time of a pause that lasts until the end', () => {
@@ -86,7 +86,7 @@ describe('the headline', () => {
       addActivity(records, 'request', 1);
       records.gapStart(3 * second, codeOf(gapReasons, 'paused'));
     });
-    expect(headlineOf(replay({ ...testManifest, ...stopped }, [segment]), [], [])).toBe(
+    expect(headlineWithoutPath(replay({ ...testManifest, ...stopped }, [segment]), [])).toBe(
       'Handled 1 request in the 3.00 s that were recorded',
     );
   });

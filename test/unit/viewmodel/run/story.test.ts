@@ -18,8 +18,6 @@ import {
   transports,
 } from '../../../../src/model/vocabulary.ts';
 import { replay } from '../../../../src/replay/replay.ts';
-import { createActions } from '../../../../src/report/actions.ts';
-import { headlineOf } from '../../../../src/report/headline.ts';
 import { workStartOf } from '../../../../src/viewmodel/minimap.ts';
 import { createStory, type Story, storyInputOf } from '../../../../src/viewmodel/run/createStory.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
@@ -69,13 +67,10 @@ it('the program has loaded when it first calls an async function, as on the stri
   expect(storyOf(trace).ofRun.program.map(({ largest }) => largest.action.shortLabel)).toEqual(['load A', 'A']);
 });
 
-it('the headline names the line of a wait if its function also waited elsewhere', () => {
-  const parts = [12, 14].map((line) => {
-    const action = createActions()('wait', 'f', { file: '/app.ts', line, column: 1 });
-    return { action, ns: 6e8, hue: 0, select: { kind: 'wait', index: 0 } as const };
-  });
-  expect(headlineOf(traceFromText('A: a exit', exit(0).ended), [], parts)).toBe(
-    '2.00 s, of which 600 ms went into waiting in f (app.ts:12)',
+it('the headline names the line of a wait', () => {
+  const drawing = `A: enter(f) promise(p) init(t,Timeout) await(f,p) ${' '.repeat(600)} before(t) settle(p) after(t) resume(f) exit(f) exit`;
+  expect(storyOf(traceFromText(drawing, { atNs: 7e5, code: 0, signal: null })).ofRun.headline).toMatch(
+    /waiting for timers in f \(\S+:\d+\)$/,
   );
 });
 

@@ -20,7 +20,7 @@ it.each([
     return {
       fromNs,
       toNs: nowNs,
-      action: createActions()('call', step[0], null),
+      action: createActions()('awaitedCall', step[0], null),
       hue: 0,
       select: { kind: 'wait', index: fromNs } as const,
     };
