@@ -26,7 +26,7 @@ Find out what happened
   steps      Show in which order the calls ran, and from which queues
   why        Say where a value came from, after "run --variables"
   history    Show what happened to the timers, streams or files of a line
-  diff       Compare two runs, such as a passing and a failing one
+  diff       Compare two runs: their results, times and order
   explain    Explain a kind of finding
   find       Find the traces that contain an OpenTelemetry trace id
 
@@ -130,11 +130,13 @@ Without a rule, lists all rules.
 
 export const diffHelp = `Usage: trace-concurrency diff A B [--json|--markdown]
 
-Compares two runs of a program, such as a passing and a failing run of a flaky
-test. Starts with the lines of output that differ. Then reports events that
-swapped their order, races with another winner, other outcomes, what happened in
-only one run, findings that came or went, and waits that got longer. The most
-likely cause of a failure is the first of these.
+Compares two runs of a program: before and after a change, or a passing and a
+failing run of a flaky test. A table has the times, commands and failures of
+each route, job and test, of the startup, and of the largest parts of a script.
+A list has the lines of output that differ, events that swapped their order,
+races with another winner, other outcomes, what happened in only one run, and
+findings that came or went. If the results of the runs differ, the list comes
+first, and starts with the output and the most likely cause.
 
 A and B are .ctrace files or folders of runs. Pass the good or older run as A.
 

@@ -8,6 +8,7 @@ import { registerAgentTools } from './agents/registerAgentTools.ts';
 import { enableChordKeys } from './chordKeys.ts';
 import { commandHandlers } from './commands.ts';
 import type { CommandHandlers, CommandId } from './commandTable.ts';
+import { BackgroundComparisons } from './compare/backgroundComparisons.ts';
 import { CurrentRun } from './currentRun.ts';
 import { DebugRuns } from './debug/debugRuns.ts';
 import { debugCommands, registerDebugging } from './debug/registerDebugging.ts';
@@ -69,7 +70,8 @@ export function activate(context: vscode.ExtensionContext): void {
   const traces = new OpenedTraces(context.extensionUri, log, (trace) => activeRuns.findStarted(pathOf(trace)));
   const runFindings = new RunFindings(context.workspaceState, traces);
   const view = new RunsView(activeRuns, runFindings, context);
-  const history = createRunHistory(runFindings);
+  const comparisons = new BackgroundComparisons(context);
+  const history = createRunHistory(runFindings, comparisons);
   const timelines = new Timelines();
   const values = new SourceValues();
   const current = new CurrentRun();
@@ -101,6 +103,7 @@ export function activate(context: vscode.ExtensionContext): void {
     recordings,
     view,
     runFindings,
+    comparisons,
     problems,
     values,
     output,

@@ -1,6 +1,6 @@
 // The commands of the extension: their arguments, titles, menus and keys. `npm run docs` writes them to package.json. Long because it has a row for each.
 
-import type { TestItem, TreeItem, Uri } from 'vscode';
+import type { TestItem, Uri } from 'vscode';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { StepRequest, Variation } from '../protocol/simulatedRuns.ts';
 import type { RunNode } from './readRun.ts';
@@ -257,16 +257,7 @@ export const commandTable = {
     ],
   }),
   closeComparison: command({ title: 'Close Comparison', icon: 'clear-all', menus: [viewTitle('comparison', 'navigation@2')] }),
-  showDifference: command<[row: TreeItem]>({
-    title: 'Show in Timeline',
-    icon: 'pulse',
-    menus: [rowMenu('comparison', 'inline@1', 'viewItem =~ /^place/')],
-  }),
-  showDifferenceSource: command<[row: TreeItem]>({
-    title: 'Go to Source',
-    icon: 'go-to-file',
-    menus: [rowMenu('comparison', 'inline@2', 'viewItem =~ /source$/')],
-  }),
+  followComparisonLink: command<[link: number]>(),
 
   // The timeline
   showTimeline: command({

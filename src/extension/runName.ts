@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { cleanText } from '../model/texts/cleanText.ts';
-import { timePrefix } from '../ownFiles/ownNames.ts';
+import { isTraceOfSearch, timePrefix } from '../ownFiles/ownNames.ts';
 import { titleOfSeveral, withProject } from '../text/runTitle.ts';
 import { type Program, programOfRun } from './program.ts';
 import { nameOfProject } from './project.ts';
@@ -31,5 +31,5 @@ export function nameOfRun(run: ListedRun, title?: string): string {
 }
 
 export function isOfSearch({ file }: ListedRun): boolean {
-  return /-(failing|passing)\.ctrace$/.test(file) || file.endsWith(duplicatedEnding);
+  return isTraceOfSearch(file) || file.endsWith(duplicatedEnding);
 }

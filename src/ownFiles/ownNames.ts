@@ -40,3 +40,8 @@ export function isOwnFolderName(name: string): boolean {
 export function isOwnFileName(name: string, folderName: string): boolean {
   return name.endsWith('.ctrace') || (folderName === cacheFolderName && isCacheEntryName(name));
 }
+
+/** Whether a path is that of the failing or the passing run that a search has recorded. */
+export function isTraceOfSearch(path: string): boolean {
+  return /-(?:failing|passing)\.ctrace$/.test(path);
+}

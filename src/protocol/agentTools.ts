@@ -155,7 +155,7 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
   compare: {
     title: 'Compare Two Runs',
     description:
-      'Compares two recorded runs of one Node.js program or test: where they first diverge, what happened in only one, and which waits grew. Use it with a passing and a failing run of a flaky test, or with runs before and after a change.',
+      'Compares two recorded runs of one Node.js program or test: where they first diverge, what happened in only one, and which routes, jobs and tests became faster or slower. Use it with a passing and a failing run of a flaky test, or with runs before and after a change.',
     properties: {
       traceA: { type: 'string', description: 'Path of the .ctrace file of the passing or earlier run.' },
       traceB: { type: 'string', description: 'Path of the .ctrace file of the failing or later run.' },

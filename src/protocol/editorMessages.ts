@@ -107,7 +107,7 @@ export type EditorMessage =
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */
   | { readonly kind: 'show'; readonly id: number; readonly target: ShowTarget; readonly step: 1 | -1 }
-  /** Which findings are gone and which are new since the last run of the program; null if there is nothing to say. */
+  /** Which findings and times have changed since the last run of the program; null if there is nothing to say. */
   | { readonly kind: 'sinceLastRun'; readonly text: string | null }
   /** Switches between the timeline and the Messages view. */
   | { readonly kind: 'switchView' }

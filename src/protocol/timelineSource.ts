@@ -3,7 +3,6 @@
 //
 // Every call settles: a promise may reject with an Error that describes the problem, but never hangs.
 
-import type { Comparison } from '../analysis/diff/difference.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Histories } from '../analysis/left/history.ts';
 import type { Diagram, DiagramOptions, DiagramSlice, Extent } from '../layout/diagram/diagram.ts';
@@ -36,6 +35,7 @@ import type { Nanoseconds } from '../model/units.ts';
 import { type ActivityLink, type ActivityPage, type ActivityQuery, isActivityQuery, maxPageRows, type TableKind } from './activityTable.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';
+import type { ComparisonWithFile } from './comparison.ts';
 import { type BreakpointOffer, isDebugHistory } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { LeftList } from './leftList.ts';
@@ -99,7 +99,7 @@ export interface TimelineSource extends SteppingSource {
   /** Omits the lanes that are not in the loaded part. */
   findRows(bookmark: RowsBookmark): Promise<RowOptions>;
   /** Compares this run, A, with the bytes of another `.ctrace` file, B. */
-  compare(bytes: ArrayBuffer): Promise<Comparison>;
+  compare(bytes: ArrayBuffer): Promise<ComparisonWithFile>;
   /** The task in which a debugger has stopped, or else the slice that ended last; null if the records of the stop have not arrived yet. */
   findTask(position: Omit<DebugPosition, 'runId'>): Promise<Selection | null>;
   /** The lane of a thread; null if its records have not arrived yet. */

@@ -1,7 +1,5 @@
 // Answers the requests of one timeline view.
 
-import { compareTraces } from '../analysis/diff/compareTraces.ts';
-import type { Comparison } from '../analysis/diff/difference.ts';
 import { historiesAtLine } from '../analysis/left/describeHistory.ts';
 import { keepRows } from '../layout/rows/keepRows.ts';
 import type { RowLayout, RowOptions } from '../layout/rows.ts';
@@ -9,9 +7,11 @@ import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
 import { readRun } from '../model/stored/recordedRun.ts';
 import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.ts';
+import type { ComparisonWithFile } from '../protocol/comparison.ts';
 import type { Area } from '../protocol/statistics.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
 import { replay } from '../replay/replay.ts';
+import { describeComparison } from '../report/comparison.ts';
 import { locateInRows } from './activities/locateInActivities.ts';
 import { bookmarkOf, bookmarkRows, findBookmark, findRows } from './bookmarks.ts';
 import { breakpointOffers } from './breakpointOffers.ts';
@@ -152,10 +152,14 @@ function filterRows(open: OpenTrace, layout: RowLayout): RowLayout {
 
 /**
  * Compares an open trace with another trace file, for a page without an editor.
- * The open trace is A. Of a long run B, loads only the first part. @throws TraceFormatError if no part of the file is readable
+ * Of a long run in the file, loads only the first part. @throws TraceFormatError if no part of the file is readable
  */
-function compareWithFile({ index, origin }: OpenTrace, bytes: ArrayBuffer): Comparison {
+function compareWithFile({ index, origin }: OpenTrace, bytes: ArrayBuffer): ComparisonWithFile {
   const run = readRun(new Uint8Array(bytes));
   const { manifest, threads } = excerptOf(run, divideRun(run, maxLoadedRecords / 2)[0]);
-  return compareTraces({ trace: index.trace, damage: origin.damage }, { trace: replay(manifest, threads), damage: run.damage });
+  const open = { trace: index.trace, damage: origin.damage };
+  const other = { trace: replay(manifest, threads), damage: run.damage };
+  const isOpenEarlier = open.trace.header.startedAt <= other.trace.header.startedAt;
+  const report = describeComparison(isOpenEarlier ? { A: open, B: other } : { A: other, B: open });
+  return { ...report, openRun: isOpenEarlier ? 'A' : 'B' };
 }

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createDiffReport } from '../../src/cli/diff/diffReport.ts';
+import { createDiff } from '../../src/cli/diff/diffReport.ts';
 import { record } from '../e2e/support/record.ts';
 import { programs, root } from '../e2e/support/runs.ts';
 
@@ -26,8 +26,8 @@ export async function rankOfCause(file: string, runner: Runner): Promise<number>
 
 /** Like `rankOfCause`, for two traces of the file. */
 export function rankIn(file: string, passed: string, failed: string): number {
-  const messages = createDiffReport(passed, failed)
-    .differences.slice(0, 3)
+  const messages = createDiff(passed, failed)
+    .report.differences.slice(0, 3)
     .map(({ message }) => message);
   const lines = readFileSync(join(folder, file), 'utf8').split('\n');
   const causes = lines.flatMap((line, at) => (line.endsWith('// cause') ? new RegExp(`${file}:${at + 1}\\b`) : []));

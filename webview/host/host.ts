@@ -65,7 +65,7 @@ export interface ViewHost {
     /** Opens the same menu with these options selected, as `--node-state role,term`. */
     recordValues?(options: string): void;
     runWithVariables(further: FurtherValues): void;
-    /** Says which findings are gone and which are new since the last run. */
+    /** Says which findings and times have changed since the last run. */
     readonly sinceLastRun: HTMLElement;
     /** Shows values beside their source lines; null removes them. */
     showValues(values: CallValues | null): void;

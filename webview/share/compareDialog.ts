@@ -1,8 +1,9 @@
 // Compares the shown run with a file that the user chooses. An editor has its own command for this.
 
-import type { Comparison, Place } from '../../src/analysis/diff/difference.ts';
-import { formatCount } from '../../src/text/format.ts';
-import { t, translateText } from '../../src/text/translate.ts';
+import type { Place } from '../../src/analysis/diff/difference.ts';
+import type { ComparisonWithFile } from '../../src/protocol/comparison.ts';
+import { comparisonPage, type PageNode } from '../../src/report/comparisonPage.ts';
+import { t } from '../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../dom/element.ts';
 import { readTraceFile } from '../embeddedTrace.ts';
 import { showDialog } from '../panels/dialogs.ts';
@@ -44,25 +45,24 @@ export function createCompareDialog(parts: ViewParts): () => void {
 }
 
 /** Of long runs, compares the first parts. */
-async function compareFromStart(parts: ViewParts, file: File): Promise<Comparison> {
+async function compareFromStart(parts: ViewParts, file: File): Promise<ComparisonWithFile> {
   const bytes = await readTraceFile(file);
   await showCompleteExcerpt(parts, 0);
   return parts.context.source.compare(bytes);
 }
 
-function describe({ headline, differences, omitted, missing }: Comparison, name: string, select: (place: Place) => void): Child[] {
-  const line = (content: Child): HTMLElement => element('p', { class: 'dim' }, content);
-  const items = differences.map(({ message, count, places }) => {
-    const here = places.filter(({ run }) => run === 'A');
-    const linkTo = (place: Place): HTMLElement =>
-      line(button({ class: 'link' }, () => select(place), here.length === 1 ? t('Show in Timeline') : translateText(place.message)));
-    return element('li', {}, translateText(message), count > 1 ? ` ×${formatCount(count)}` : null, ...here.map(linkTo));
+function describe(comparison: ComparisonWithFile, name: string, select: (place: Place) => void): Child[] {
+  const { openRun } = comparison;
+  const page = comparisonPage(comparison, {
+    runs: [openRun === 'A' ? t('A is this run, and B is {0}.', name) : t('A is {0}, and B is this run.', name)],
+    toTimeline: (place) => (place.run === openRun ? () => select(place) : null),
+    toSource: () => null,
   });
-  return [
-    element('h2', {}, translateText(headline)),
-    line(t('A is this run, and B is {0}.', name)),
-    ...missing.map((text) => line(translateText(text))),
-    element('ol', {}, ...items),
-    omitted > 0 ? line(t('and {0} more', formatCount(omitted))) : null,
-  ];
+  return page.map(toDom);
+}
+
+function toDom(node: PageNode): Child {
+  if (typeof node === 'string') return node;
+  if ('follow' in node) return button({ class: 'link' }, node.follow, node.label);
+  return element(node.tag, node.attributes, ...node.children.map(toDom));
 }

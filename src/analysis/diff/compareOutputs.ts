@@ -12,6 +12,7 @@ import type { Difference, Place, RunName } from './difference.ts';
 import { findRunners } from './identifyThreads.ts';
 import { withoutIds } from './identities.ts';
 import type { Run } from './step.ts';
+import { createMask } from './volatileText.ts';
 
 interface Line {
   readonly text: string;
@@ -25,36 +26,49 @@ interface Line {
 /** It has a line of at least one run. */
 type Change = Readonly<Partial<Record<RunName, Line>>>;
 
+interface OutputChanges {
+  readonly outputs: readonly Difference[];
+  /** The lines that differ only in a timestamp, a pid or a port. */
+  readonly folded: readonly Difference[];
+}
+
 /** In the order of the output, one for all lines that differ only in their numbers. `isComplete`: whether no line is missing. O(output log output). */
-export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Difference[] {
+export function compareOutputs(a: Run, b: Run, isComplete: boolean): OutputChanges {
   const ofA = outputOf(a);
   const ofB = outputOf(b);
-  if (ofA.length === ofB.length && ofA.every(({ text }, at) => text === ofB[at].text)) return [];
+  if (ofA.length === ofB.length && ofA.every(({ text }, at) => text === ofB[at].text)) return { outputs: [], folded: [] };
 
   const textsOfA = textsOf(ofA);
   const textsOfB = textsOf(ofB);
   if (textsOfA.length === 0 || textsOfB.length === 0) {
     const isFirst = (_text: string, number: number): boolean => number === 1;
-    return isComplete ? describeOnlyOutput([...linesOf(a, ofA, isFirst), ...linesOf(b, ofB, isFirst)]) : [];
+    const outputs = isComplete ? describeOnlyOutput([...linesOf(a, ofA, isFirst), ...linesOf(b, ofB, isFirst)]) : [];
+    return { outputs, folded: [] };
   }
 
   const uneven = findUnevenTexts(textsOfA, textsOfB);
   if (uneven.size === 0) {
     const first = textsOfA.findIndex((text, at) => text !== textsOfB[at]) + 1;
     const isFirst = (_text: string, number: number): boolean => number === first;
-    return describeOtherOrder(linesOf(a, ofA, isFirst)[0], linesOf(b, ofB, isFirst)[0]);
+    return { outputs: describeOtherOrder(linesOf(a, ofA, isFirst)[0], linesOf(b, ofB, isFirst)[0]), folded: [] };
   }
 
   const inA = linesOf(a, ofA, (text) => uneven.has(text));
   const inB = linesOf(b, ofB, (text) => uneven.has(text));
   const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;
-  const byWords = pairBy(({ text }) => withoutIds(text), unequal);
+  const masks = { A: createMask(a.trace), B: createMask(b.trace) };
+  const byMask = pairBy(({ run, text, output }) => masks[run.name](text, output.atNs), unequal);
+  const byWords = pairBy(({ text }) => withoutIds(text), byMask.unpaired);
   const bySource = pairBy(({ run, output }) => run.sites[output.source] || run.name, byWords.unpaired);
   const single = isComplete ? bySource.unpaired.map((line): Change => ({ [line.run.name]: line })) : [];
-  const changes = [...byWords.pairs, ...bySource.pairs, ...single].sort((one, other) => numberOf(one) - numberOf(other));
-  const groups = Map.groupBy(changes, ({ A, B }) => JSON.stringify([A, B].map((line) => line && withoutIds(line.text))));
 
   const texts = { A: new Set(inA.map(({ text }) => text)), B: new Set(inB.map(({ text }) => text)) };
+  return { outputs: describeAlike([...byWords.pairs, ...bySource.pairs, ...single], texts), folded: describeAlike(byMask.pairs, texts) };
+}
+
+function describeAlike(changes: readonly Change[], texts: Readonly<Record<RunName, ReadonlySet<string>>>): readonly Difference[] {
+  const inOrder = changes.toSorted((one, other) => numberOf(one) - numberOf(other));
+  const groups = Map.groupBy(inOrder, ({ A, B }) => JSON.stringify([A, B].map((line) => line && withoutIds(line.text))));
   return Array.from(groups.values(), (alike) => differenceOf(alike[0], describeChange(alike[0], texts), alike.length));
 }
 

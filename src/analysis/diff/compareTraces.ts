@@ -1,5 +1,6 @@
 // Compares two runs of a program. See "Comparing runs" in src/analysis/README.md.
 
+import { isSimulated } from '../../model/stored/machine.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { hasImported } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -10,15 +11,33 @@ import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } f
 import { collectSteps, hasMessageNames, maxSteps } from './collectSteps.ts';
 import { type CommandSwap, differenceOf, findCommandSwaps } from './compareCommands.ts';
 import { compareCounts } from './compareCounts.ts';
+import { type ComparedOperation, compareOperations, failsInOneRun } from './compareOperations.ts';
 import { compareOrder } from './compareOrder.ts';
 import { compareOutcomes, compareRaces } from './compareOutcomes.ts';
 import { compareOutputs } from './compareOutputs.ts';
-import { findLongerWaits } from './compareWaits.ts';
-import type { Comparison, Difference } from './difference.ts';
+import type { Difference } from './difference.ts';
 import { Identities } from './identities.ts';
 import { matchSources } from './matchSources.ts';
 import type { ComparedTrace, Divergence, Run, RunStep } from './step.ts';
 import { matchSteps, StepRows } from './stepRows.ts';
+
+export interface Comparison {
+  /** One sentence, which says nothing about time. */
+  readonly headline: TranslatableText;
+  /** Whether the runs differ in an outcome, an error or a printed result, or in the order that a search has chosen. */
+  readonly hasOtherResult: boolean;
+  /** Whether the runs differ in more than durations, output, warnings and advice. */
+  readonly hasDiverged: boolean;
+  readonly operations: readonly ComparedOperation[];
+  /** The lines of output first, and then the most likely cause. */
+  readonly differences: readonly Difference[];
+  /** The first lines that differ only in a timestamp, a pid or a port. */
+  readonly folded: readonly Difference[];
+  /** The number of further differences. */
+  readonly omitted: number;
+  /** What could not be compared. */
+  readonly missing: readonly TranslatableText[];
+}
 
 /** In each part of the list. */
 const maxListed = 50;
@@ -26,6 +45,7 @@ const maxListed = 50;
 const maxOutputs = 20;
 /** This many divergences come before the findings, even if they are common. */
 const minLeading = 3;
+const otherOutput = translatableText('The runs printed different output.');
 
 /** O(size of the traces × its logarithm). */
 export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignoredRules: readonly string[] = []): Comparison {
@@ -33,8 +53,11 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
     const headline = translatableText('Nothing was compared, because a trace is imported.');
     return {
       headline,
+      hasOtherResult: false,
       hasDiverged: false,
+      operations: [],
       differences: [],
+      folded: [],
       omitted: 0,
       missing: [translatableText('An imported trace has no tasks to match.')],
     };
@@ -52,24 +75,26 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   );
   const result = compareResults(a, b, tests);
   const swaps = missing.length === 0 ? swapsOfCommands(a, b, result !== null) : [];
-  const outputs = compareOutputs(a, b, missing.length === 0);
-  const lists = [
-    swaps.slice(0, minLeading).map(differenceOf),
-    leading,
-    findings.slice(0, maxListed).map(describeFinding),
-    [b, a].flatMap(findLongerWaits),
-    common,
-  ];
+  const { outputs, folded } = compareOutputs(a, b, missing.length === 0);
+  const operations = compareOperations({ A: a, B: b });
+  const lists = [swaps.slice(0, minLeading).map(differenceOf), leading, findings.slice(0, maxListed).map(describeFinding), common];
   const listed = lists.flatMap((list) =>
     list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })),
   );
-  const hasDiverged =
-    result !== null || divergences.length + swaps.length > 0 || findings.some(({ finding }) => finding.severity === 'error');
+  const hasOtherError = findings.some(({ finding }) => finding.severity === 'error');
+  const hasDiverged = result !== null || divergences.length + swaps.length > 0 || hasOtherError;
+  const hasOtherOutcome = hasOtherError || divergences.some(({ kind }) => kind === 'outcome' || kind === 'race');
+  const isOfSearch = [first, second].some((run) => run.isOfSearch || isSimulated(run.trace.header));
+  const outcome = result ?? describeFailures(operations);
+  const behavior = hasDiverged ? translatableText('The runs behaved differently.') : describeAgreement(missing.length === 0, outputs);
+  const isOnlyOutput = outputs.length > 0 && !hasOtherOutcome && !isOfSearch;
   return {
-    headline:
-      result ?? (hasDiverged ? translatableText('The runs behaved differently.') : describeAgreement(missing.length === 0, outputs)),
+    headline: outcome ?? (isOnlyOutput ? otherOutput : behavior),
+    hasOtherResult: outcome !== null || hasOtherOutcome || outputs.length > 0 || (isOfSearch && hasDiverged),
     hasDiverged,
+    operations,
     differences: [...outputs.slice(0, maxOutputs), ...listed],
+    folded: folded.slice(0, maxOutputs),
     omitted: lists.flat().length - listed.length + Math.max(0, findings.length - maxListed) + Math.max(0, outputs.length - maxOutputs),
     missing,
   };
@@ -103,8 +128,23 @@ function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): Transla
   return translatableText('A ended with {0}, and B with {1}.', describe(endOfA), describe(endOfB));
 }
 
+function describeFailures(operations: readonly ComparedOperation[]): TranslatableText | null {
+  const failing = operations.find(failsInOneRun);
+  if (failing === undefined) return null;
+  const [failedIn, passedIn] = failing.A!.failed > 0 ? (['A', 'B'] as const) : (['B', 'A'] as const);
+  const { failed, count } = failing[failedIn]!;
+  return translatableText(
+    '{0} failed in {1} ({2} of {3}), but not in {4}.',
+    failing.name,
+    failedIn,
+    { count: failed },
+    { count },
+    passedIn,
+  );
+}
+
 function describeAgreement(isComplete: boolean, outputs: readonly Difference[]): TranslatableText {
-  if (outputs.length > 0) return translatableText('The runs printed different output.');
+  if (outputs.length > 0) return otherOutput;
   return isComplete
     ? translatableText('Both runs had the same events in the same order.')
     : translatableText('The compared parts of the runs agree.');

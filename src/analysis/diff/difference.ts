@@ -1,4 +1,4 @@
-// The result of comparing two runs, which are called A and B.
+// A difference between two runs, which are called A and B.
 
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -6,21 +6,8 @@ import type { Evidence } from '../findings/finding.ts';
 
 export type RunName = 'A' | 'B';
 
-export interface Comparison {
-  /** One sentence. */
-  readonly headline: TranslatableText;
-  /** Whether the runs differ in more than durations, output, warnings and advice. */
-  readonly hasDiverged: boolean;
-  /** The lines of output first, and then the most likely cause. */
-  readonly differences: readonly Difference[];
-  /** The number of further differences. */
-  readonly omitted: number;
-  /** What could not be compared. */
-  readonly missing: readonly TranslatableText[];
-}
-
 export interface Difference {
-  readonly kind: 'output' | 'order' | 'race' | 'outcome' | 'count' | 'finding' | 'wait';
+  readonly kind: 'output' | 'order' | 'race' | 'outcome' | 'count' | 'finding';
   /** One or two sentences, which include the source lines. */
   readonly message: TranslatableText;
   /** Number of occurrences. The places describe one of them, and so does the message of most kinds. */

@@ -38,6 +38,8 @@ export interface ComparedTrace {
   readonly trace: Trace;
   /** Why a part of its file could not be read; null if all of it was. */
   readonly damage: string | null;
+  /** Set if a search has chosen the order of the run. Its delays are then no news. */
+  readonly isOfSearch?: boolean;
 }
 
 export interface Run extends ComparedTrace {

@@ -1,10 +1,14 @@
-// The result of `diff`: how two runs differ. It is also the format of `diff --json`.
+// The result of `diff`: how two runs differ. The texts use all of it, and `diff --json` prints its report.
 
-import { compareTraces } from '../../analysis/diff/compareTraces.ts';
+import { isBeyondSpread } from '../../analysis/diff/changeOfTime.ts';
+import type { OperationFigures } from '../../analysis/diff/compareOperations.ts';
 import type { Difference, RunName } from '../../analysis/diff/difference.ts';
 import { loadForComparison } from '../../host/traces/loadTrace.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { isTraceOfSearch } from '../../ownFiles/ownNames.ts';
+import type { ComparisonReport, OperationRow } from '../../protocol/comparison.ts';
+import { describeComparison } from '../../report/comparison.ts';
 import { translateText } from '../../text/translate.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. See docs/reference/output-formats.md. */
@@ -13,6 +17,8 @@ export interface DiffReport {
   readonly traces: Readonly<Record<RunName, string>>;
   readonly headline: string;
   readonly diverged: boolean;
+  /** The largest change first. */
+  readonly operations: readonly ReportedOperation[];
   /** The lines of output that differ. They don't make `diverged` true. */
   readonly outputs: readonly ReportedDifference[];
   readonly differences: readonly ReportedDifference[];
@@ -20,8 +26,15 @@ export interface DiffReport {
   readonly missing: readonly string[];
 }
 
+interface ReportedOperation extends Pick<OperationRow, 'name' | 'kind'>, Readonly<Record<RunName, OperationFigures | null>> {
+  readonly change: 'faster' | 'slower' | 'same' | 'unknown';
+  readonly part: { readonly label: string; readonly place: SourceLocation | null } | null;
+}
+
 export interface ReportedDifference extends Pick<Difference, 'kind' | 'count' | 'lines'> {
   readonly message: string;
+  /** Set for a line of output that differs only in a timestamp, a pid or a port. */
+  readonly folded?: true;
   readonly places: readonly {
     readonly run: RunName;
     readonly message: string;
@@ -31,11 +44,17 @@ export interface ReportedDifference extends Pick<Difference, 'kind' | 'count' | 
   }[];
 }
 
+export interface Diff {
+  readonly report: DiffReport;
+  readonly comparison: ComparisonReport;
+}
+
 /** @throws the errors of {@link loadForComparison} */
-export function createDiffReport(pathA: string, pathB: string, ignoredRules: readonly string[] = []): DiffReport {
-  const runs = { A: loadForComparison(pathA), B: loadForComparison(pathB) };
-  const { headline, hasDiverged, differences, omitted, missing } = compareTraces(runs.A, runs.B, ignoredRules);
-  const reported = differences.map((difference) => ({
+export function createDiff(pathA: string, pathB: string, ignoredRules: readonly string[] = []): Diff {
+  const load = (path: string) => ({ ...loadForComparison(path), isOfSearch: isTraceOfSearch(path) });
+  const runs = { A: load(pathA), B: load(pathB) };
+  const comparison = describeComparison(runs, ignoredRules);
+  const reportDifference = (difference: Difference): ReportedDifference => ({
     ...difference,
     message: translateText(difference.message),
     places: difference.places.map(({ run, message, location, evidence }) => ({
@@ -44,15 +63,24 @@ export function createDiffReport(pathA: string, pathB: string, ignoredRules: rea
       place: location,
       evidence: evidenceId(runs[run].trace, evidence),
     })),
-  }));
-  return {
+  });
+  const reported = comparison.differences.map(reportDifference);
+  const folded = comparison.folded.map((difference): ReportedDifference => ({ ...reportDifference(difference), folded: true }));
+  const report: DiffReport = {
     version: 1,
     traces: { A: pathA, B: pathB },
-    headline: translateText(headline),
-    diverged: hasDiverged,
-    outputs: reported.filter(({ kind }) => kind === 'output'),
+    headline: comparison.headline,
+    diverged: comparison.hasDiverged,
+    operations: comparison.operations.map(reportOperation),
+    outputs: [...reported.filter(({ kind }) => kind === 'output'), ...folded],
     differences: reported.filter(({ kind }) => kind !== 'output'),
-    omitted,
-    missing: missing.map(translateText),
+    omitted: comparison.omitted,
+    missing: comparison.missing,
   };
+  return { report, comparison };
+}
+
+function reportOperation({ name, kind, A, B, verdict, part }: OperationRow): ReportedOperation {
+  const change = isBeyondSpread(verdict) || verdict === 'same' ? verdict : 'unknown';
+  return { name, kind, A, B, change, part: part && { label: part.label, place: part.place } };
 }

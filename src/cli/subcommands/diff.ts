@@ -3,7 +3,7 @@
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { locateTrace } from '../arguments/traceArgument.ts';
-import { createDiffReport, type DiffReport } from '../diff/diffReport.ts';
+import { createDiff, type Diff } from '../diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../diff/diffText.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { diffHelp } from '../help.ts';
@@ -16,12 +16,12 @@ export const diffSubcommand: Subcommand = { help: diffHelp, options: { json: 'fl
 function diff({ positionals, flags }: ParsedOptions): void {
   if (positionals.length !== 2) throw new UsageError(`expected two traces, found ${positionals.length}`);
   if (flags.size > 1) throw new UsageError('expected one format, found --json --markdown');
-  const report = createDiffReport(locateTrace(positionals[0]!), locateTrace(positionals[1]!));
-  process.stdout.write(`${format(report, flags)}\n`);
-  if (report.diverged) process.exitCode = exitCodes.diverged;
+  const result = createDiff(locateTrace(positionals[0]!), locateTrace(positionals[1]!));
+  process.stdout.write(`${format(result, flags)}\n`);
+  if (result.report.diverged) process.exitCode = exitCodes.diverged;
 }
 
-function format(report: DiffReport, flags: ParsedOptions['flags']): string {
-  if (flags.has('json')) return printableJson(report);
-  return flags.has('markdown') ? diffMarkdown(report) : diffLines(report, styleFor(process.stdout)).join('\n');
+function format(result: Diff, flags: ParsedOptions['flags']): string {
+  if (flags.has('json')) return printableJson(result.report);
+  return flags.has('markdown') ? diffMarkdown(result) : diffLines(result, styleFor(process.stdout)).join('\n');
 }

@@ -19,7 +19,7 @@ import { locateTrace } from '../arguments/traceArgument.ts';
 import { withFindings } from '../check/checkReport.ts';
 import { checkRun } from '../check/checkRun.ts';
 import { checkMarkdown, missingList } from '../check/markdown.ts';
-import { createDiffReport } from '../diff/diffReport.ts';
+import { createDiff } from '../diff/diffReport.ts';
 import { diffMarkdown } from '../diff/diffText.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown } from '../explore/explorationText.ts';
@@ -43,7 +43,7 @@ const answers: { readonly [Name in ToolName]: (input: ToolInputs[Name], options:
   why: ({ trace, ...request }, options) => ask(locateTrace(trace ?? latestTrace(options)), (index) => whyMarkdown(index.trace, request)),
   find_concurrent: ({ trace, target }, options) =>
     ask(locateTrace(trace ?? latestTrace(options)), (index) => findConcurrent(index, target)),
-  compare: ({ traceA, traceB }, { ignoredRules }) => diffMarkdown(createDiffReport(locateTrace(traceA), locateTrace(traceB), ignoredRules)),
+  compare: ({ traceA, traceB }, { ignoredRules }) => diffMarkdown(createDiff(locateTrace(traceA), locateTrace(traceB), ignoredRules)),
   explore: exploreProgram,
 };
 

@@ -2,15 +2,20 @@
 
 import { existsSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
-import { compareTraces } from '../../analysis/diff/compareTraces.ts';
-import type { RunName } from '../../analysis/diff/difference.ts';
+import type { Difference, RunName } from '../../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../../analysis/diff/step.ts';
 import { loadForComparison } from '../../host/traces/loadTrace.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
+import { isTraceOfSearch } from '../../ownFiles/ownNames.ts';
+import type { ShownDifference } from '../../protocol/comparison.ts';
+import { describeComparison } from '../../report/comparison.ts';
+import { editorWording } from '../../text/editorWording.ts';
+import { setLocale } from '../../text/translate.ts';
 import { bookmarkOf } from '../../viewmodel/bookmarks.ts';
-import type { CompareMessage, CompareRequest } from './shownComparison.ts';
+import type { CompareMessage, CompareRequest, ShownPlace } from './shownComparison.ts';
 
-const { files, ignoredRules } = workerData as CompareRequest;
+const { files, ignoredRules, texts, language } = workerData as CompareRequest;
+setLocale(texts, language, editorWording);
 
 function post(message: CompareMessage): void {
   parentPort!.postMessage(message);
@@ -19,14 +24,15 @@ function post(message: CompareMessage): void {
 function load(run: RunName): ComparedTrace {
   post({ kind: 'reading', run });
   const file = files[run];
-  return loadForComparison([file, runFolderOf(file)].find(existsSync) ?? file);
+  return { ...loadForComparison([file, runFolderOf(file)].find(existsSync) ?? file), isOfSearch: isTraceOfSearch(file) };
 }
 
 const runs = { A: load('A'), B: load('B') };
 post({ kind: 'aligning' });
-const comparison = compareTraces(runs.A, runs.B, ignoredRules);
-const differences = comparison.differences.map((difference) => ({
+const comparison = describeComparison(runs, ignoredRules);
+const withBookmarks = (difference: Difference): ShownDifference<ShownPlace> => ({
   ...difference,
   places: difference.places.map(({ evidence, ...place }) => ({ ...place, bookmark: bookmarkOf(runs[place.run].trace, evidence) })),
-}));
-post({ kind: 'done', comparison: { ...comparison, differences } });
+});
+const [differences, folded] = [comparison.differences.map(withBookmarks), comparison.folded.map(withBookmarks)];
+post({ kind: 'done', comparison: { ...comparison, differences, folded } });

@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { ExplorationReport } from '../../model/schedule/report.ts';
 import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { t } from '../../text/translate.ts';
+import { escapeHtml } from '../pageLinks.ts';
 
 export interface Link {
   readonly label: string;
@@ -109,10 +110,6 @@ function anchor(link: Link, uriOf: UriOf): string {
 
 function element(tag: string, text: string, style = ''): string {
   return `<${tag} class="${style}">${escapeHtml(text)}</${tag}>`;
-}
-
-function escapeHtml(text: string): string {
-  return text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 /** The colors come from the theme of VS Code. */

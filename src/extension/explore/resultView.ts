@@ -4,22 +4,20 @@ import * as vscode from 'vscode';
 import type { DebugRuns } from '../debug/debugRuns.ts';
 import { displayLanguage } from '../displayLanguage.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { PageLinks } from '../pageLinks.ts';
 import { pathOf } from '../pathOf.ts';
 import { type Program, programOfTrace } from '../program.ts';
 import { areOfDifferentProjects } from '../project.ts';
 import { nameOfProgram } from '../runName.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
-import { type Link, type ResultContent, resultPage } from './resultPage.ts';
+import { type ResultContent, resultPage } from './resultPage.ts';
 
 const viewId = 'traceConcurrency.result';
-const linkCommand = 'traceConcurrency.followResultLink';
 
 export class ResultView implements vscode.Disposable {
   #shown: { readonly program: Program; readonly html: string } | null = null;
   #webview: vscode.Webview | undefined;
-  /** The links of the page by their number. No number is used twice, so a click in a page that was just replaced does nothing. */
-  readonly #links = new Map<number, Link>();
-  #linkCount = 0;
+  readonly #links = new PageLinks('followResultLink');
   readonly #listeners: vscode.Disposable;
 
   constructor({ current, activeRuns }: RunDependencies) {
@@ -32,7 +30,7 @@ export class ResultView implements vscode.Disposable {
     const provider = vscode.window.registerWebviewViewProvider(viewId, {
       resolveWebviewView: (view) => {
         this.#webview = view.webview;
-        view.webview.options = { enableCommandUris: [linkCommand], localResourceRoots: [] };
+        view.webview.options = { enableCommandUris: [this.#links.command], localResourceRoots: [] };
         view.webview.html = this.#shown?.html ?? '';
         view.onDidDispose(() => {
           this.#webview = undefined;
@@ -45,7 +43,9 @@ export class ResultView implements vscode.Disposable {
   async show(program: Program, content: ResultContent, takesFocus = true): Promise<void> {
     const time = new Date().toLocaleTimeString(vscode.env.language, { timeStyle: 'short' });
     this.#links.clear();
-    const html = resultPage(`${nameOfProgram(program)} (${time})`, content, displayLanguage().language, (link) => this.#addLink(link));
+    const html = resultPage(`${nameOfProgram(program)} (${time})`, content, displayLanguage().language, (link) =>
+      this.#links.add(link.follow),
+    );
     this.#shown = { program, html };
     if (this.#webview !== undefined) this.#webview.html = html;
 
@@ -54,7 +54,7 @@ export class ResultView implements vscode.Disposable {
   }
 
   async followLink(number: number): Promise<void> {
-    await this.#links.get(number)?.follow();
+    await this.#links.follow(number);
   }
 
   async close(): Promise<void> {
@@ -65,13 +65,6 @@ export class ResultView implements vscode.Disposable {
 
   dispose(): void {
     this.#listeners.dispose();
-  }
-
-  /** Returns the URI that follows the link. */
-  #addLink(link: Link): string {
-    const number = this.#linkCount++;
-    this.#links.set(number, link);
-    return `command:${linkCommand}?${encodeURIComponent(JSON.stringify([number]))}`;
   }
 }
 

@@ -1,6 +1,6 @@
-// Says in one line which findings of the last run are gone, and which are new.
+// Says in one line which findings of the last run are gone, which are new, and how the times have changed.
 //
-//   Since the last run · gone: read-await-write in reserve · new: never-settled in close
+//   Since the last run · gone: read-await-write in reserve · new: never-settled in close · GET /cart is 2.5 times as fast.
 //
 // The id of a finding changes when an edit moves its line. Findings are therefore matched by their rule, file and function.
 
@@ -19,9 +19,13 @@ export interface RunCheck {
 
 const maxNamed = 3;
 
-/** Null if neither run has findings. */
-export function describeChanges(before: readonly NamedFinding[], { findings, extent, exercised = [] }: RunCheck): string | null {
-  if (before.length + findings.length === 0) return null;
+/** `time`: the sentences on the times of the runs. Null without them if neither run has findings. */
+export function describeChanges(
+  before: readonly NamedFinding[],
+  { findings, extent, exercised = [] }: RunCheck,
+  time: string | null = null,
+): string | null {
+  if (before.length + findings.length === 0) return describeTime(time);
   const isGone = (finding: NamedFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
   const { gone = [], unseen = [] } = Object.groupBy(withoutMatches(before, findings), (finding) => (isGone(finding) ? 'gone' : 'unseen'));
   const added = withoutMatches(findings, before);
@@ -30,8 +34,13 @@ export function describeChanges(before: readonly NamedFinding[], { findings, ext
     gone.length > 0 && t('gone: {0}', listOf(gone)),
     unseen.length > 0 && t('not seen again: {0}', listOf(unseen)),
     added.length > 0 && t('new: {0}', listOf(added)),
+    time,
   ].filter(Boolean);
   return parts.length === 0 ? t('The same findings as in the last run') : [t('Since the last run'), ...parts].join(' · ');
+}
+
+export function describeTime(time: string | null): string | null {
+  return time === null ? null : `${t('Since the last run')} · ${time}`;
 }
 
 /** Each of `others` matches one finding, so that one of two alike can be gone. */

@@ -25,7 +25,7 @@ type Entry = readonly [
 const stateKey = 'runFindings';
 const maxEntries = 500;
 /** Takes a fraction of a second. Larger traces are analyzed only on request. */
-const maxRecords = 200_000;
+export const maxRecordsInBackground = 200_000;
 
 export class RunFindings implements vscode.Disposable {
   readonly #state: vscode.Memento;
@@ -99,7 +99,7 @@ export class RunFindings implements vscode.Disposable {
   request(run: ListedRun): void {
     const key = keyOf(run);
     const trace = vscode.Uri.file(run.file);
-    if (run.kind !== 'finished' || run.manifest === null || run.records > maxRecords || this.#requested.has(key)) return;
+    if (run.kind !== 'finished' || run.manifest === null || run.records > maxRecordsInBackground || this.#requested.has(key)) return;
     if (!vscode.workspace.isTrusted || readSettings(trace).findings === 'never') return;
     this.#requested.add(key);
     this.#queue = this.#queue

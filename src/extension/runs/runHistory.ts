@@ -1,4 +1,4 @@
-// Finds the run before a given one of the same program, and says which findings have changed since.
+// Finds the run before a given one of the same program, and says which findings and times have changed since.
 
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
@@ -8,21 +8,29 @@ import { pathOf } from '../pathOf.ts';
 import { identityOf, programOfRun } from '../program.ts';
 import { type ListedRun, listRuns, readRunAt } from '../readRun.ts';
 import { isOfSearch } from '../runName.ts';
-import { describeChanges } from './findingChanges.ts';
+import { describeChanges, describeTime } from './findingChanges.ts';
 import type { RunFindings } from './runFindings.ts';
 
-export function createRunHistory(findings: RunFindings): RunHistory {
+export interface TimeChanges {
+  readonly onChange: vscode.Event<void>;
+  /** Null if there is nothing to say yet. */
+  describe(earlier: ListedRun, later: ListedRun): string | null;
+}
+
+export function createRunHistory(findings: RunFindings, times: TimeChanges): RunHistory {
   return {
-    onChange: findings.onChange,
+    onChange: (listener) => vscode.Disposable.from(findings.onChange(listener), times.onChange(listener)),
     earlierTrace(trace) {
       const runs = withEarlierRun(trace);
       return runs && vscode.Uri.file(runs.earlier.file);
     },
     describeChanges(trace) {
       const runs = withEarlierRun(trace);
-      const before = runs && findings.checkOf(runs.earlier);
-      const now = runs && findings.checkOf(runs.later);
-      return before && now ? describeChanges(before.findings, now) : null;
+      if (runs === null) return null;
+      const before = findings.checkOf(runs.earlier);
+      const now = findings.checkOf(runs.later);
+      const time = times.describe(runs.earlier, runs.later);
+      return before && now ? describeChanges(before.findings, now, time) : describeTime(time);
     },
   };
 }

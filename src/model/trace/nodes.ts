@@ -124,6 +124,8 @@ export interface ThreadNode {
   /** Empty unless the program has set `process.title`. */
   readonly title: string;
   readonly addresses: readonly string[];
+  /** For each address: when it was first recorded, which is when the thread began to listen, unless a gap precedes. Absent if there are none. */
+  readonly listenedNs?: readonly Nanoseconds[];
   /** Those of a main thread. The port is the busiest that the program has chosen itself. `entry` is the file that a wrapper runs. */
   readonly traits: Traits;
   /** In a cluster: the position of the command that has started its process; otherwise −1. */

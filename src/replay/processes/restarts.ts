@@ -67,6 +67,7 @@ export function describeNodes(threads: readonly KnownThread[], ends: readonly nu
           ...(held.size > 0 && { heldDeliveries: [...held.values()] }),
           title,
           addresses: [...addresses.keys()],
+          ...(addresses.size > 0 && { listenedNs: replay.node.listenedNs.slice() }),
           traits: { ...traits, ...(port && { port }) },
           start: /^\d{1,6}$/.test(start) ? Number(start) : -1,
           ...(simulated !== '' && { simulated }),

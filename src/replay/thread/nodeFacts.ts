@@ -34,6 +34,8 @@ export class NodeFacts {
   readonly stamps: Observation<'simulatedReceive'>[] = [];
   /** By address: whether the system has chosen its port. */
   readonly addresses: Map<string, boolean> = new Map();
+  /** In the order of {@link addresses}. */
+  readonly listenedNs: number[] = [];
   readonly traits: Map<string, string> = new Map();
   readonly annotations: Annotation[] = [];
   readonly inner: InstanceFacts;
@@ -132,8 +134,13 @@ export class NodeFacts {
       this.#addNames(this.chosen[observation.option as keyof ChosenFields], [observation.name], maxSeenFields);
     else if (observation.kind === 'messageField') this.#addNames(this.messageFields, [observation.name], maxSeenFields);
     else if (observation.kind !== 'listening') return observation.kind === 'userFile';
-    else if (this.addresses.size < maxAddresses) this.addresses.set(this.#clean(observation.address), observation.isAssigned);
+    else if (this.addresses.size < maxAddresses) this.#addAddress(observation);
     return true;
+  }
+
+  #addAddress({ address, isAssigned, timeNs }: Observation<'listening'>): void {
+    this.addresses.set(this.#clean(address), isAssigned);
+    if (this.listenedNs.length < this.addresses.size) this.listenedNs.push(timeNs);
   }
 
   skipGap(): void {

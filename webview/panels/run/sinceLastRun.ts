@@ -1,4 +1,4 @@
-// The line that says which findings are gone and which are new since the last run, with a link to the comparison.
+// The line that says which findings and times have changed since the last run, with a link to the comparison.
 
 import { t } from '../../../src/text/translate.ts';
 import { button, element } from '../../dom/element.ts';

@@ -1,0 +1,122 @@
+// Pairs the operations of two runs, and sorts them by how much they have changed.
+
+import type { Nanoseconds } from '../../model/units.ts';
+import { isBeyondSpread, isNotable, judgeTime, percentileOf, sortedTimes, type TimeVerdict } from './changeOfTime.ts';
+import type { RunName } from './difference.ts';
+import { type ChangedPart, findChangedPart } from './matchParts.ts';
+import { type Operation, type OperationKind, operationsOf } from './operations.ts';
+import type { Run } from './step.ts';
+
+export interface OperationFigures {
+  readonly count: number;
+  /** Both are null if only some of the activities were recorded. */
+  readonly medianNs: Nanoseconds | null;
+  readonly p95Ns: Nanoseconds | null;
+  /** The median for one sample; null if they were not recorded, and for a part. */
+  readonly commands: number | null;
+  readonly failed: number;
+}
+
+/** `unpaired`: only one run has the operation. `partial`: a run has recorded only some of its activities. */
+export type OperationVerdict = TimeVerdict | 'unpaired' | 'partial';
+
+export interface ComparedOperation extends Readonly<Record<RunName, OperationFigures | null>> {
+  readonly kind: OperationKind;
+  /** Of an activity; otherwise empty. */
+  readonly name: string;
+  readonly verdict: OperationVerdict;
+  /** Whether its time or its number of commands has changed enough for a headline. */
+  readonly hasChanged: boolean;
+  /** Whether its time has. With the verdict `few`, that can be chance. */
+  readonly hasOtherTime: boolean;
+  /** The part that has changed most. An operation of the kind `part` always has itself. */
+  readonly part: ChangedPart | null;
+}
+
+type Pair = Readonly<Partial<Record<RunName, Operation>>>;
+type Runs = Readonly<Record<RunName, Run>>;
+type Judged = Omit<ComparedOperation, 'part'> & { readonly pair: Pair };
+
+/** Of each run of a script. */
+const maxParts = 5;
+const minPartShare = 0.02;
+/** Only so many changes are traced to a part. */
+const maxExplained = 20;
+
+/** The changes beyond the spread first, then the other changes, and then the rest. Within each group, the largest change of the median first. */
+export function compareOperations(runs: Runs): readonly ComparedOperation[] {
+  const judged = pairOperations(runs).map(judge);
+  judged.sort((one, other) => groupOf(one) - groupOf(other) || Math.abs(growthOf(other)) - Math.abs(growthOf(one)));
+  return judged.map(({ pair, ...operation }, at) => {
+    if (operation.kind === 'part') return { ...operation, part: ownPartOf(pair) };
+    const isExplained = operation.hasOtherTime && at < maxExplained;
+    const part = isExplained ? findChangedPart(runs, { A: pair.A!.parts(), B: pair.B!.parts() }, growthOf(operation)) : null;
+    return { ...operation, part };
+  });
+}
+
+/** Whether an operation has failed in one run, and never in the other. */
+export function failsInOneRun({ A, B }: Pick<ComparedOperation, RunName>): boolean {
+  return A !== null && B !== null && A.failed > 0 !== B.failed > 0;
+}
+
+function pairOperations(runs: Runs): readonly Pair[] {
+  const pairs = new Map<string, Pair>();
+  const listed = new Set<string>();
+  for (const run of [runs.A, runs.B]) {
+    const operations = operationsOf(run);
+    for (const operation of operations) pairs.set(operation.key, { ...pairs.get(operation.key), [run.name]: operation });
+    for (const { key } of withoutSmallParts(operations)) listed.add(key);
+  }
+  return Array.from(listed, (key) => pairs.get(key)!);
+}
+
+function withoutSmallParts(operations: readonly Operation[]): readonly Operation[] {
+  const { parts = [], others = [] } = Object.groupBy(operations, ({ kind }) => (kind === 'part' ? 'parts' : 'others'));
+  const runNs = others.find(({ kind }) => kind === 'run')?.samples[0].ns ?? 0;
+  return [...others, ...parts.slice(0, maxParts).filter(({ samples }) => samples[0].ns >= runNs * minPartShare)];
+}
+
+function judge(pair: Pair): Judged {
+  const { kind, name } = (pair.B ?? pair.A)!;
+  const [A, B] = [figuresOf(pair.A), figuresOf(pair.B)];
+  const verdict = verdictOf(pair);
+  const hasOtherTime = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(pair.A!.samples, pair.B!.samples));
+  const hasOtherCommands = typeof A?.commands === 'number' && typeof B?.commands === 'number' && A.commands !== B.commands;
+  return { pair, kind, name, A, B, verdict, hasOtherTime, hasChanged: hasOtherTime || hasOtherCommands };
+}
+
+function verdictOf({ A, B }: Pair): OperationVerdict {
+  if (A === undefined || B === undefined) return 'unpaired';
+  return A.isPartial || B.isPartial ? 'partial' : judgeTime(A.samples, B.samples);
+}
+
+function figuresOf(operation: Operation | undefined): OperationFigures | null {
+  if (operation === undefined) return null;
+  const { samples, isPartial, commands, failed } = operation;
+  const times = sortedTimes(samples);
+  return {
+    count: samples.length,
+    medianNs: isPartial ? null : Math.round(percentileOf(times, 0.5)),
+    p95Ns: isPartial ? null : Math.round(percentileOf(times, 0.95)),
+    commands: commands.length === 0 ? null : percentileOf(Float64Array.from(commands).sort(), 0.5),
+    failed,
+  };
+}
+
+/** As in the table: changes, then operations that are measured, then those that only a few samples stand for. */
+function groupOf({ verdict, hasChanged }: Judged): number {
+  if (isBeyondSpread(verdict)) return 0;
+  if (hasChanged) return 1;
+  return verdict === 'same' || verdict === 'busy' ? 2 : 3;
+}
+
+/** A part that a run lacks has taken no time there. An activity that it lacks has no change. */
+function growthOf({ kind, A, B }: Pick<Judged, 'kind' | RunName>): Nanoseconds {
+  if (kind === 'part') return (B?.medianNs ?? 0) - (A?.medianNs ?? 0);
+  return typeof A?.medianNs === 'number' && typeof B?.medianNs === 'number' ? B.medianNs - A.medianNs : 0;
+}
+
+function ownPartOf({ A, B }: Pair): ChangedPart {
+  return { part: (B ?? A)!.parts()[0], run: B === undefined ? 'A' : 'B', A: A?.samples[0].ns ?? 0, B: B?.samples[0].ns ?? 0 };
+}

@@ -1,0 +1,49 @@
+// The comparison of two runs with its texts, as the command line, the editor and the exported page show it.
+
+import type { ComparedOperation } from '../analysis/diff/compareOperations.ts';
+import type { Difference, Place, RunName } from '../analysis/diff/difference.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Nanoseconds } from '../model/units.ts';
+
+export interface ComparisonReport<ShownPlace = Place> {
+  readonly headline: string;
+  /** What has changed in the operations. Null if they have too few samples to tell. */
+  readonly summary: string | null;
+  /** Whether the headline is the summary. Otherwise the differences come before the operations. */
+  readonly leadsWithOperations: boolean;
+  /** Whether the headline is about the results of the runs, which come before their times. */
+  readonly hasOtherResult: boolean;
+  /** Whether the runs differ in more than durations, output, warnings and advice. */
+  readonly hasDiverged: boolean;
+  /** The largest change first. */
+  readonly operations: readonly OperationRow[];
+  /** The lines of output first, and then the most likely cause. */
+  readonly differences: readonly ShownDifference<ShownPlace>[];
+  /** The lines that differ only in a timestamp, a pid or a port. */
+  readonly folded: readonly ShownDifference<ShownPlace>[];
+  /** The number of further differences. */
+  readonly omitted: number;
+  /** What could not be compared. */
+  readonly missing: readonly string[];
+}
+
+export interface ShownDifference<ShownPlace = Place> extends Omit<Difference, 'places'> {
+  readonly places: readonly ShownPlace[];
+}
+
+export interface OperationRow extends Omit<ComparedOperation, 'part'> {
+  readonly part: PartOfRow | null;
+}
+
+/** It has the time that the part has taken in one typical sample of each run. */
+export interface PartOfRow extends Readonly<Record<RunName, Nanoseconds>> {
+  readonly label: string;
+  readonly place: SourceLocation | null;
+  /** The run that has this place. */
+  readonly run: RunName;
+}
+
+/** Of an open trace and a file. The earlier run is A. */
+export interface ComparisonWithFile extends ComparisonReport {
+  readonly openRun: RunName;
+}

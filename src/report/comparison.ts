@@ -1,0 +1,101 @@
+// Compares two runs, and words the result: its headline, and the sentences on what has become faster or slower.
+
+import { isBeyondSpread } from '../analysis/diff/changeOfTime.ts';
+import { type ComparedOperation, failsInOneRun } from '../analysis/diff/compareOperations.ts';
+import { compareTraces } from '../analysis/diff/compareTraces.ts';
+import type { RunName } from '../analysis/diff/difference.ts';
+import type { ComparedTrace } from '../analysis/diff/step.ts';
+import type { ComparisonReport, OperationRow } from '../protocol/comparison.ts';
+import { formatCount, formatDuration, formatPercent } from '../text/format.ts';
+import { fixed } from '../text/numberFormat.ts';
+import { t, translateCount, translateText } from '../text/translate.ts';
+import { actionOfPart } from './actions.ts';
+import { describeSamples } from './operationTable.ts';
+
+type Runs = Readonly<Record<RunName, ComparedTrace>>;
+
+/** From this factor on, a percentage is hard to picture. */
+const minFactor = 2;
+
+export function describeComparison(runs: Runs, ignoredRules: readonly string[] = []): ComparisonReport {
+  const comparison = compareTraces(runs.A, runs.B, ignoredRules);
+  const { hasDiverged, hasOtherResult, differences, folded, omitted } = comparison;
+  const operations = comparison.operations.map((operation) => rowOf(runs, operation));
+  const changes = describeChanges(operations);
+  const summary = changes ?? describeNoChange(operations);
+
+  // That both runs had the same events says more than that their times agree.
+  const leadsWithOperations = !hasOtherResult && summary !== null && (changes !== null || hasDiverged);
+  const headline = leadsWithOperations ? summary : translateText(comparison.headline);
+  const missing = comparison.missing.map(translateText);
+  return { headline, summary, leadsWithOperations, hasOtherResult, hasDiverged, operations, differences, folded, omitted, missing };
+}
+
+function rowOf(runs: Runs, operation: ComparedOperation): OperationRow {
+  if (operation.part === null) return { ...operation, name: nameOf(operation), part: null };
+  const { part, run, A, B } = operation.part;
+  const { label } = actionOfPart(runs[run].trace, part);
+  return { ...operation, name: operation.kind === 'part' ? label : nameOf(operation), part: { label, place: part.location, run, A, B } };
+}
+
+function nameOf({ kind, name }: ComparedOperation): string {
+  if (kind === 'startup') return t('startup');
+  return kind === 'run' ? t('whole run') : name;
+}
+
+/** The largest change, and the next one. Null if nothing has changed. */
+function describeChanges(operations: readonly OperationRow[]): string | null {
+  // What fails early is fast, which is no gain.
+  const [first, ...others] = operations.filter((row) => row.hasChanged && !failsInOneRun(row));
+  if (first === undefined) return null;
+
+  // A script and its parts contain the time of all other operations, so they would repeat the first sentence.
+  const isOfScript = ({ kind }: OperationRow): boolean => kind === 'run' || kind === 'part';
+  const second = others.find((row) => !isOfScript(row) && (!isOfScript(first) || row.kind !== 'startup'));
+  const whole = first.kind === 'part' ? operations.find(({ kind, hasChanged }) => kind === 'run' && hasChanged) : undefined;
+  return [whole ?? first, ...(second === undefined ? [] : [second])].map(describeChange).join(' ');
+}
+
+function describeChange(row: OperationRow): string {
+  const subject = subjectOf(row);
+  const commands = describeCommands(row);
+  if (!row.hasOtherTime) return t('{0} sends {1}.', subject, commands!);
+  const time = isBeyondSpread(row.verdict) ? describeSpeed(subject, row) : describeFewSamples(subject, row);
+  return commands === null ? `${time}.` : t('{0}, and sends {1}.', time, commands);
+}
+
+function subjectOf({ kind, name }: OperationRow): string {
+  if (kind === 'startup') return t('The startup');
+  if (kind === 'run') return t('The run');
+  if (kind === 'part') return t('The part "{0}"', name);
+  if (kind === 'job') return t('The job {0}', name);
+  return kind === 'test' ? t('The test "{0}"', name) : name;
+}
+
+function describeSpeed(subject: string, { A, B }: OperationRow): string {
+  const [beforeNs, afterNs] = [A!.medianNs!, B!.medianNs!];
+  const formatFactor = (factor: number): string => fixed(factor, factor < 9.95 ? 1 : 0);
+  if (beforeNs >= minFactor * afterNs) return t('{0} is {1} times as fast', subject, formatFactor(beforeNs / Math.max(1, afterNs)));
+  if (afterNs >= minFactor * beforeNs) return t('{0} takes {1} times as long', subject, formatFactor(afterNs / Math.max(1, beforeNs)));
+  const share = formatPercent(Math.abs(afterNs - beforeNs) / beforeNs);
+  return afterNs < beforeNs ? t('{0} takes {1} less time', subject, share) : t('{0} takes {1} more time', subject, share);
+}
+
+/** It states what was measured, and claims no change. */
+function describeFewSamples(subject: string, row: OperationRow): string {
+  const [before, after] = [formatDuration(row.A!.medianNs!), formatDuration(row.B!.medianNs!)];
+  return t('{0} took {1} instead of {2} ({3})', subject, after, before, describeSamples(row));
+}
+
+function describeCommands({ A, B }: OperationRow): string | null {
+  const [before, after] = [A!.commands, B!.commands];
+  if (before === null || after === null || before === after) return null;
+  return t('{0} instead of {1}', translateCount(after, 'command', 'commands'), formatCount(before));
+}
+
+/** Null unless an operation has enough samples to say so. */
+function describeNoChange(operations: readonly OperationRow[]): string | null {
+  if (operations.some(failsInOneRun)) return null;
+  if (operations.some(({ verdict }) => verdict === 'busy')) return t('The times differ, but a busy machine can explain that.');
+  return operations.some(({ verdict }) => verdict === 'same') ? t('No change of time stands out from the spread of the runs.') : null;
+}

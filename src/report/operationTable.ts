@@ -1,0 +1,138 @@
+// The columns and cells of the table of operations, and the titles of the lists around it, for every place that shows a comparison.
+
+import { isBeyondSpread } from '../analysis/diff/changeOfTime.ts';
+import type { OperationFigures } from '../analysis/diff/compareOperations.ts';
+import { assertUnreachable } from '../model/assertUnreachable.ts';
+import { sumOf } from '../model/sumOf.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import type { ComparisonReport, OperationRow, ShownDifference } from '../protocol/comparison.ts';
+import { formatCount, formatDuration, formatPercent } from '../text/format.ts';
+import { t, translatable, translateCount } from '../text/translate.ts';
+
+export interface OperationColumn {
+  readonly id: 'name' | 'count' | 'median' | 'change' | 'p95' | 'commands' | 'failed' | 'part';
+  readonly title: string;
+  readonly isNumeric: boolean;
+  /** Empty if the figure does not apply. The cell of a part lacks its place. */
+  readonly textOf: (row: OperationRow) => string;
+}
+
+/** Of fewer samples, the 95th percentile is just the slowest one. */
+const minSamplesForP95 = 20;
+const unknown = '–';
+
+const columns: readonly OperationColumn[] = [
+  { id: 'name', title: translatable('operation'), isNumeric: false, textOf: (row) => nameOf(row) },
+  { id: 'count', title: translatable('count'), isNumeric: true, textOf: (row) => countsOf(row, 'count') },
+  { id: 'median', title: translatable('median'), isNumeric: true, textOf: ({ A, B }) => formatTimes(A?.medianNs, B?.medianNs) },
+  { id: 'change', title: translatable('change'), isNumeric: true, textOf: describeVerdict },
+  { id: 'p95', title: translatable('p95'), isNumeric: true, textOf: ({ A, B }) => formatTimes(p95Of(A), p95Of(B)) },
+  { id: 'commands', title: translatable('commands'), isNumeric: true, textOf: (row) => countsOf(row, 'commands') },
+  { id: 'failed', title: translatable('failed'), isNumeric: true, textOf: (row) => (isActivity(row) ? countsOf(row, 'failed') : '') },
+  { id: 'part', title: translatable('the part that changed most'), isNumeric: false, textOf: describePart },
+];
+
+/** Without the columns that say nothing about these rows, such as the commands of a program without a database. */
+export function columnsFor(rows: readonly OperationRow[]): readonly OperationColumn[] {
+  const hasCommands = rows.some(({ A, B }) => A?.commands || B?.commands);
+  const hasText = ({ textOf }: OperationColumn): boolean => rows.some((row) => !['', unknown].includes(textOf(row)));
+  const shown = columns.filter((column) => (column.id === 'commands' ? hasCommands : hasText(column)));
+  return shown.map((column) => ({ ...column, title: t(column.title) }));
+}
+
+/** The column after whose text the place of a row's part belongs. */
+export function columnOfPlace({ kind }: OperationRow): OperationColumn['id'] {
+  return kind === 'part' ? 'name' : 'part';
+}
+
+function isActivity({ kind }: OperationRow): boolean {
+  return kind !== 'startup' && kind !== 'run' && kind !== 'part';
+}
+
+function nameOf({ kind, name }: OperationRow): string {
+  if (kind === 'job') return t('job {0}', name);
+  return kind === 'test' ? t('test {0}', name) : name;
+}
+
+function countsOf({ A, B }: OperationRow, figure: 'count' | 'commands' | 'failed'): string {
+  const counts = [A?.[figure] ?? null, B?.[figure] ?? null];
+  if (counts.every((count) => count === null)) return '';
+  return counts.map((count) => (count === null ? unknown : formatCount(count))).join(' → ');
+}
+
+function p95Of(figures: OperationFigures | null): Nanoseconds | null {
+  return figures !== null && figures.count >= minSamplesForP95 ? figures.p95Ns : null;
+}
+
+/** `412 → 158 ms`, or `2.31 s → 158 ms` */
+function formatTimes(beforeNs: Nanoseconds | null = null, afterNs: Nanoseconds | null = null): string {
+  if (beforeNs === null && afterNs === null) return unknown;
+  const [before, after] = [beforeNs, afterNs].map((ns) => (ns === 0 ? '0' : formatDuration(ns ?? Number.NaN)));
+  const [number, ...unit] = before.split(' ');
+  const hasSameUnit = unit.length === 1 && after.split(' ').slice(1).join(' ') === unit[0];
+  return `${hasSameUnit ? number : before} → ${after}`;
+}
+
+function describeVerdict(row: OperationRow): string {
+  switch (row.verdict) {
+    case 'faster':
+    case 'slower':
+      return formatChange(row);
+    case 'same':
+      return t('within the spread');
+    case 'busy':
+      return t('busy machine');
+    case 'few':
+      return row.hasOtherTime ? `${formatChange(row)}, ${describeSamples(row)}` : describeSamples(row);
+    case 'partial':
+      return t('not all recorded');
+    case 'unpaired':
+      return t('only in {0}', row.A === null ? 'B' : 'A');
+    default:
+      return assertUnreachable(row.verdict);
+  }
+}
+
+function formatChange({ A, B }: OperationRow): string {
+  const share = B!.medianNs! / Math.max(1, A!.medianNs!) - 1;
+  return `${share < 0 ? '−' : '+'}${formatPercent(Math.abs(share))}`;
+}
+
+/** Of the run that has fewer. */
+export function describeSamples({ A, B }: OperationRow): string {
+  const count = Math.min(A!.count, B!.count);
+  return count === 1 ? t('one sample') : t('only {0} samples', formatCount(count));
+}
+
+function describePart({ kind, part }: OperationRow): string {
+  return part === null || kind === 'part' ? '' : `${part.label}, ${formatTimes(part.A, part.B)}`;
+}
+
+/** Only a change beyond the spread gets a color. */
+export function toneOf({ verdict }: OperationRow): 'faster' | 'slower' | 'dim' {
+  return isBeyondSpread(verdict) ? verdict : 'dim';
+}
+
+export function titleOfDifferences({
+  differences,
+  omitted,
+}: {
+  readonly differences: readonly unknown[];
+  readonly omitted: number;
+}): string {
+  return translateCount(differences.length + omitted, 'difference of order, count or findings', 'differences of order, count or findings');
+}
+
+export function titleOfFolded(folded: readonly Pick<ComparisonReport['folded'][number], 'count'>[]): string {
+  const count = sumOf(folded, (lines) => lines.count);
+  return translateCount(
+    count,
+    'printed line differs only in a timestamp, a pid or a port',
+    'printed lines differ only in a timestamp, a pid or a port',
+  );
+}
+
+/** The message of a finding is about all of its occurrences, so a factor beside it would count them twice. */
+export function showsCount({ kind, count }: Pick<ShownDifference, 'kind' | 'count'>): boolean {
+  return count > 1 && kind !== 'finding';
+}
