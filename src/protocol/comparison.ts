@@ -7,10 +7,10 @@ import type { Nanoseconds } from '../model/units.ts';
 
 export interface ComparisonReport<ShownPlace = Place> {
   readonly headline: string;
-  /** What has changed in the operations. Null if they have too few samples to tell. */
+  /** What has changed in the operations. It can be the headline. Null if they have too few samples to tell. */
   readonly summary: string | null;
-  /** Whether the headline is the summary. Otherwise the differences come before the operations. */
-  readonly leadsWithOperations: boolean;
+  /** So many of the differences come before the operations. The others follow them, one click further. */
+  readonly leading: number;
   /** Whether the headline is about the results of the runs, which come before their times. */
   readonly hasOtherResult: boolean;
   /** Whether the runs differ in more than durations, output, warnings and advice. */

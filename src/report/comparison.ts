@@ -2,7 +2,7 @@
 
 import { isBeyondSpread } from '../analysis/diff/changeOfTime.ts';
 import { type ComparedOperation, failsInOneRun } from '../analysis/diff/compareOperations.ts';
-import { compareTraces } from '../analysis/diff/compareTraces.ts';
+import { type Comparison, compareTraces } from '../analysis/diff/compareTraces.ts';
 import type { RunName } from '../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../analysis/diff/step.ts';
 import type { ComparisonReport, OperationRow } from '../protocol/comparison.ts';
@@ -19,16 +19,23 @@ const minFactor = 2;
 
 export function describeComparison(runs: Runs, ignoredRules: readonly string[] = []): ComparisonReport {
   const comparison = compareTraces(runs.A, runs.B, ignoredRules);
-  const { hasDiverged, hasOtherResult, differences, folded, omitted } = comparison;
+  const { hasDiverged, otherResult, differences, folded, omitted } = comparison;
   const operations = comparison.operations.map((operation) => rowOf(runs, operation));
   const changes = describeChanges(operations);
   const summary = changes ?? describeNoChange(operations);
 
   // That both runs had the same events says more than that their times agree.
+  const hasOtherResult = otherResult !== null;
   const leadsWithOperations = !hasOtherResult && summary !== null && (changes !== null || hasDiverged);
   const headline = leadsWithOperations ? summary : translateText(comparison.headline);
+  const leading = leadsWithOperations ? 0 : countLeading(comparison, changes !== null);
   const missing = comparison.missing.map(translateText);
-  return { headline, summary, leadsWithOperations, hasOtherResult, hasDiverged, operations, differences, folded, omitted, missing };
+  return { headline, summary, leading, hasOtherResult, hasDiverged, operations, differences, folded, omitted, missing };
+}
+
+/** Other output without a change of time may be a wrong result, whose cause is among the differences of order. */
+function countLeading({ otherResult, differences }: Comparison, hasChanges: boolean): number {
+  return otherResult === 'output' && hasChanges ? differences.filter(({ kind }) => kind === 'output').length : differences.length;
 }
 
 function rowOf(runs: Runs, operation: ComparedOperation): OperationRow {
@@ -96,6 +103,6 @@ function describeCommands({ A, B }: OperationRow): string | null {
 /** Null unless an operation has enough samples to say so. */
 function describeNoChange(operations: readonly OperationRow[]): string | null {
   if (operations.some(failsInOneRun)) return null;
-  if (operations.some(({ verdict }) => verdict === 'busy')) return t('The times differ, but a busy machine can explain that.');
+  if (operations.some(({ verdict }) => verdict === 'noise')) return t('The times differ, but waiting for a CPU or the work of the tracer can explain that.');
   return operations.some(({ verdict }) => verdict === 'same') ? t('No change of time stands out from the spread of the runs.') : null;
 }

@@ -46,13 +46,17 @@ export function comparisonPage<Shown extends AnyPlace>(
   report: ComparisonReport<Shown>,
   links: ComparisonLinks<Shown>,
 ): readonly PageNode[] {
-  const { headline, summary, leadsWithOperations, operations, differences, folded, omitted, missing } = report;
+  const { headline, summary, leading, operations, differences, folded, omitted, missing } = report;
   const head = [node('h2', '', headline), node('p', 'dim', ...links.runs), ...missing.map((text) => node('p', 'dim', text))];
-  const table = tableOf(operations, links);
-  const list = differences.length === 0 ? [] : [listOf(differences, links), ...restOf(omitted)];
-  const lines = folded.length === 0 ? [] : [disclosure(titleOfFolded(folded), [listOf(folded, links)])];
-  if (!leadsWithOperations) return [...head, ...list, ...(summary === null ? [] : [node('h3', '', summary)]), ...table, ...lines];
-  return [...head, ...table, ...(list.length === 0 ? [] : [disclosure(titleOfDifferences(report), list)]), ...lines];
+  const [before, after] = [differences.slice(0, leading), differences.slice(leading)];
+  return [
+    ...head,
+    ...(before.length === 0 ? [] : [listOf(before, links), ...restOf(after.length === 0 ? omitted : 0)]),
+    ...(summary === null || summary === headline ? [] : [node('h3', '', summary)]),
+    ...tableOf(operations, links),
+    ...(after.length === 0 ? [] : [disclosure(titleOfDifferences(report), [listOf(after, links), ...restOf(omitted)])]),
+    ...(folded.length === 0 ? [] : [disclosure(titleOfFolded(folded), [listOf(folded, links)])]),
+  ];
 }
 
 function tableOf<Shown>(operations: readonly OperationRow[], links: ComparisonLinks<Shown>): readonly PageNode[] {

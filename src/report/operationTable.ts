@@ -80,8 +80,8 @@ function describeVerdict(row: OperationRow): string {
       return formatChange(row);
     case 'same':
       return t('within the spread');
-    case 'busy':
-      return t('busy machine');
+    case 'noise':
+      return t('may be noise');
     case 'few':
       return row.hasOtherTime ? `${formatChange(row)}, ${describeSamples(row)}` : describeSamples(row);
     case 'partial':
@@ -113,17 +113,13 @@ export function toneOf({ verdict }: OperationRow): 'faster' | 'slower' | 'dim' {
   return isBeyondSpread(verdict) ? verdict : 'dim';
 }
 
-export function titleOfDifferences({
-  differences,
-  omitted,
-}: {
-  readonly differences: readonly unknown[];
-  readonly omitted: number;
-}): string {
-  return translateCount(differences.length + omitted, 'difference of order, count or findings', 'differences of order, count or findings');
+/** Of those that follow the operations. */
+export function titleOfDifferences({ differences, leading, omitted }: ComparisonReport<unknown>): string {
+  const count = differences.length - leading + omitted;
+  return translateCount(count, 'difference of order, count or findings', 'differences of order, count or findings');
 }
 
-export function titleOfFolded(folded: readonly Pick<ComparisonReport['folded'][number], 'count'>[]): string {
+export function titleOfFolded(folded: readonly Pick<ShownDifference, 'count'>[]): string {
   const count = sumOf(folded, (lines) => lines.count);
   return translateCount(
     count,

@@ -223,8 +223,8 @@ describe('a simulated cluster', () => {
     await w.press('Compare with the Passing Run');
     expect(
       w
-        .rows('comparison')
-        .slice(0, 2)
+        .comparison()
+        .links.slice(0, 2)
         .map(({ label }) => label.slice(3))
         .sort(),
     ).toEqual(['takeover-failing', 'takeover-passing']);

@@ -10,9 +10,8 @@ it('shows a line that differs, which leads to its moment in a timeline', async (
   for (const total of [6, 3])
     traces.push((await recordSource('sum.cjs', `console.log('total', ${total});`, [], { node: process.execPath })).trace);
   await w.execute('compareTraces', undefined, traces.map(w.uri));
-  const output = w.rows('comparison')[2];
-  expect([output.label, output.node.iconPath.id]).toEqual(['A printed "total 6", and B printed "total 3".', 'output']);
+  expect(w.comparison().text).toMatch(/^The runs printed different output\.\n.*\nA printed "total 6", and B printed "total 3"\./);
 
-  await w.click(w.rows('comparison', output.node)[1]);
+  await w.comparison().click('B: &#34;total 3');
   expect((await (await w.timeline(traces[1])).last('show')).target.kind).toBe('bookmark');
 });

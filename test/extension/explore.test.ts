@@ -95,7 +95,7 @@ describe('a failure', () => {
     const w = await afterFailure();
     await w.press('Compare with the Passing Run');
     expect(w.tabs()).toEqual([['bank.test.js', 'race-passing.ctrace'], ['race-failing.ctrace']]);
-    expect(w.rows('comparison').slice(0, 2)).toMatchObject([{ label: 'A: race-passing' }, { label: 'B: race-failing' }]);
+    expect(w.comparison().links.slice(0, 2)).toMatchObject([{ label: 'A: race-passing' }, { label: 'B: race-failing' }]);
   });
 
   it('is replayed in a terminal', async () => {

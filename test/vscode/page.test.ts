@@ -242,7 +242,7 @@ it('shows the calls of a race above its passing order, and selects a place of a 
     undefined,
     ['lucky', 'unlucky'].map((name) => w.uri(addStoredRun(w.folder, name))),
   );
-  await w.click(w.rows('comparison', w.rows('comparison')[2].node).find(({ label }) => label.startsWith('B: withdraw')));
+  await w.comparison().click('B: withdraw');
   await selection('bank.mjs:7');
 });
 

@@ -1,19 +1,20 @@
 // Decides whether an operation has become faster or slower. A false claim is worse than a missed change.
 //
-// A change is beyond the spread if the middle halves of the two runs don't overlap, if chance would rarely sort their samples so well,
-// and if it is larger than the usual drift between two runs, which the samples of one run can't show.
+// A change is beyond the spread if the middle halves of the two runs don't overlap, and it is larger than the usual drift between two
+// runs, which the samples of one run can't show. It is claimed if it remains without the recorded noise, and chance would rarely sort
+// the samples so well.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 export interface TimeSample {
   readonly ns: Nanoseconds;
-  /** The part in which its thread was ready, but had no CPU. */
-  readonly cpuWaitNs: Nanoseconds;
+  /** The part that says nothing about the program: its thread has waited for a CPU, or has worked for the tracer. */
+  readonly noiseNs: Nanoseconds;
 }
 
-/** `busy`: the change is beyond the spread only with the time spent waiting for a CPU. `few`: there are too few samples to tell. */
-export type TimeVerdict = 'faster' | 'slower' | 'same' | 'busy' | 'few';
+/** `noise`: the change is beyond the spread only with the noise of the samples. `few`: there are too few samples to tell. */
+export type TimeVerdict = 'faster' | 'slower' | 'same' | 'noise' | 'few';
 
 /** With fewer, even samples that don't overlap at all miss {@link minDeviations}. */
 const minSamples = 5;
@@ -25,19 +26,23 @@ const notable = { share: 0.2, ns: 100e6 };
 
 export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): TimeVerdict {
   if (Math.min(a.length, b.length) < minSamples) return 'few';
-  const verdict = compareSorted(sortedTimes(a), sortedTimes(b));
-  if (verdict === 'same') return verdict;
-  return compareSorted(sortedOwnTimes(a), sortedOwnTimes(b)) === verdict ? verdict : 'busy';
+  const [inA, inB] = [sortedTimes(a), sortedTimes(b)];
+  const direction = directionBeyondSpread(inA, inB);
+  if (direction === 0) return 'same';
+  if (direction !== directionBeyondSpread(sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
+  if (direction > 0) return isRarelyChance(inA, inB) ? 'slower' : 'few';
+  return isRarelyChance(inB, inA) ? 'faster' : 'few';
 }
 
 export function isBeyondSpread(verdict: string): verdict is 'faster' | 'slower' {
   return verdict === 'faster' || verdict === 'slower';
 }
 
-/** Whether the medians of few samples are far apart, also without the time spent waiting for a CPU. */
+/** Whether the medians of few samples are far apart, even if all noise of the slower run is taken off. */
 export function isNotable(a: readonly TimeSample[], b: readonly TimeSample[]): boolean {
-  const direction = directionBeyond(notable, sortedTimes(a), sortedTimes(b));
-  return direction !== 0 && direction === directionBeyond(notable, sortedOwnTimes(a), sortedOwnTimes(b));
+  const isFarAbove = (slow: readonly TimeSample[], fast: readonly TimeSample[]): boolean =>
+    directionBeyond(notable, sortedTimes(fast), sortedOwnTimes(slow)) > 0;
+  return isFarAbove(a, b) || isFarAbove(b, a);
 }
 
 export function sortedTimes(samples: readonly TimeSample[]): Float64Array {
@@ -45,7 +50,7 @@ export function sortedTimes(samples: readonly TimeSample[]): Float64Array {
 }
 
 function sortedOwnTimes(samples: readonly TimeSample[]): Float64Array {
-  return Float64Array.from(samples, ({ ns, cpuWaitNs }) => ns - cpuWaitNs).sort();
+  return Float64Array.from(samples, ({ ns, noiseNs }) => ns - noiseNs).sort();
 }
 
 /** By the nearest-rank method, as everywhere on the timeline. */
@@ -53,11 +58,10 @@ export function percentileOf(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
 }
 
-function compareSorted(a: Float64Array, b: Float64Array): 'faster' | 'slower' | 'same' {
+function directionBeyondSpread(a: Float64Array, b: Float64Array): number {
   const direction = directionBeyond(drift, a, b);
-  if (direction > 0 && isClearlyBelow(a, b)) return 'slower';
-  if (direction < 0 && isClearlyBelow(b, a)) return 'faster';
-  return 'same';
+  const [short, long] = direction > 0 ? [a, b] : [b, a];
+  return percentileOf(short, 0.75) < percentileOf(long, 0.25) ? direction : 0;
 }
 
 /** 1 if the median has grown by more than the limit, −1 if it has shrunk by more, and otherwise 0. */
@@ -67,8 +71,7 @@ function directionBeyond(limit: { readonly share: number; readonly ns: Nanosecon
   return Math.abs(afterNs - beforeNs) >= minNs ? Math.sign(afterNs - beforeNs) : 0;
 }
 
-function isClearlyBelow(short: Float64Array, long: Float64Array): boolean {
-  if (percentileOf(short, 0.75) >= percentileOf(long, 0.25)) return false;
+function isRarelyChance(short: Float64Array, long: Float64Array): boolean {
   const pairs = short.length * long.length;
   const orderedPairs = long.reduce((sum, ns) => sum + countBefore(short.length, (at) => short[at] < ns), 0);
   const deviation = Math.sqrt((pairs * (short.length + long.length + 1)) / 12);

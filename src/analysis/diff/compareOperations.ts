@@ -108,7 +108,7 @@ function figuresOf(operation: Operation | undefined): OperationFigures | null {
 function groupOf({ verdict, hasChanged }: Judged): number {
   if (isBeyondSpread(verdict)) return 0;
   if (hasChanged) return 1;
-  return verdict === 'same' || verdict === 'busy' ? 2 : 3;
+  return verdict === 'same' || verdict === 'noise' ? 2 : 3;
 }
 
 /** A part that a run lacks has taken no time there. An activity that it lacks has no change. */

@@ -24,8 +24,8 @@ import { matchSteps, StepRows } from './stepRows.ts';
 export interface Comparison {
   /** One sentence, which says nothing about time. */
   readonly headline: TranslatableText;
-  /** Whether the runs differ in an outcome, an error or a printed result, or in the order that a search has chosen. */
-  readonly hasOtherResult: boolean;
+  /** What comes before any time. `outcome` includes errors, and the order that a search has chosen. Null if the results agree. */
+  readonly otherResult: 'outcome' | 'output' | null;
   /** Whether the runs differ in more than durations, output, warnings and advice. */
   readonly hasDiverged: boolean;
   readonly operations: readonly ComparedOperation[];
@@ -45,7 +45,6 @@ const maxListed = 50;
 const maxOutputs = 20;
 /** This many divergences come before the findings, even if they are common. */
 const minLeading = 3;
-const otherOutput = translatableText('The runs printed different output.');
 
 /** O(size of the traces × its logarithm). */
 export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignoredRules: readonly string[] = []): Comparison {
@@ -53,7 +52,7 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
     const headline = translatableText('Nothing was compared, because a trace is imported.');
     return {
       headline,
-      hasOtherResult: false,
+      otherResult: null,
       hasDiverged: false,
       operations: [],
       differences: [],
@@ -83,14 +82,15 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   );
   const hasOtherError = findings.some(({ finding }) => finding.severity === 'error');
   const hasDiverged = result !== null || divergences.length + swaps.length > 0 || hasOtherError;
-  const hasOtherOutcome = hasOtherError || divergences.some(({ kind }) => kind === 'outcome' || kind === 'race');
-  const isOfSearch = [first, second].some((run) => run.isOfSearch || isSimulated(run.trace.header));
   const outcome = result ?? describeFailures(operations);
-  const behavior = hasDiverged ? translatableText('The runs behaved differently.') : describeAgreement(missing.length === 0, outputs);
-  const isOnlyOutput = outputs.length > 0 && !hasOtherOutcome && !isOfSearch;
+  const isOrderChosen = hasDiverged && [first, second].some((run) => run.isOfSearch || isSimulated(run.trace.header));
+  const hasOtherEnd = divergences.some(({ kind }) => kind === 'outcome' || kind === 'race');
+  const hasOtherOutcome = outcome !== null || hasOtherError || hasOtherEnd || isOrderChosen;
+  const otherOutput = outputs.length > 0 ? 'output' : null;
+  const otherResult = hasOtherOutcome ? 'outcome' : otherOutput;
   return {
-    headline: outcome ?? (isOnlyOutput ? otherOutput : behavior),
-    hasOtherResult: outcome !== null || hasOtherOutcome || outputs.length > 0 || (isOfSearch && hasDiverged),
+    headline: outcome ?? describeBehavior(otherResult, hasDiverged, missing.length === 0),
+    otherResult,
     hasDiverged,
     operations,
     differences: [...outputs.slice(0, maxOutputs), ...listed],
@@ -143,8 +143,9 @@ function describeFailures(operations: readonly ComparedOperation[]): Translatabl
   );
 }
 
-function describeAgreement(isComplete: boolean, outputs: readonly Difference[]): TranslatableText {
-  if (outputs.length > 0) return otherOutput;
+function describeBehavior(otherResult: Comparison['otherResult'], hasDiverged: boolean, isComplete: boolean): TranslatableText {
+  if (otherResult === 'output') return translatableText('The runs printed different output.');
+  if (hasDiverged) return translatableText('The runs behaved differently.');
   return isComplete
     ? translatableText('Both runs had the same events in the same order.')
     : translatableText('The compared parts of the runs agree.');

@@ -18,6 +18,11 @@ export interface ChangedPart extends Readonly<Record<RunName, Nanoseconds>> {
 /** Other code is named after its function. Samples meet that at any of its lines. */
 const kindsOfCode: ReadonlySet<TimePart['kind']> = new Set(['run', 'package', 'blocked']);
 
+/** The work of the tracer and the start of Node.js, which no edit of the program changes. */
+export function isOverhead({ kind }: TimePart): boolean {
+  return kind === 'tracer' || kind === 'start';
+}
+
 /** The same for a part of A and its counterpart in B. */
 export function keyOfPart(run: Run, { kind, name, detail, location }: TimePart): string {
   const sharedKind = kind === 'presumedCommand' ? 'command' : kind;
@@ -59,6 +64,6 @@ export function findChangedPart(
     return { part: inB[0] ?? inA[0], run: inB.length > 0 ? 'B' : 'A', A: totalTime(inA), B: totalTime(inB) };
   });
   const gainOf = ({ A, B }: ChangedPart): number => (B - A) * Math.sign(direction);
-  const [largest] = changes.filter((change) => gainOf(change) > 0).sort((one, other) => gainOf(other) - gainOf(one));
+  const [largest] = changes.filter((change) => gainOf(change) > 0 && !isOverhead(change.part)).sort((one, other) => gainOf(other) - gainOf(one));
   return largest ?? null;
 }

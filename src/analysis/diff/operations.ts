@@ -24,7 +24,7 @@ import { lengthOfSpan } from '../workload/requestTime.ts';
 import { RunTime, timeOfRun } from '../workload/runTime.ts';
 import type { TimePart } from '../workload/timeParts.ts';
 import type { TimeSample } from './changeOfTime.ts';
-import { keyOfPart } from './matchParts.ts';
+import { isOverhead, keyOfPart } from './matchParts.ts';
 import type { Run } from './step.ts';
 
 /** A `run` is a whole script, and a `part` is a part of its time. */
@@ -82,7 +82,8 @@ function operationOfActivities(trace: Trace, key: string, spans: readonly SpanIn
 }
 
 function sampleBetween(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): TimeSample {
-  return { ns: toNs - fromNs, cpuWaitNs: timeByState(trace, thread, fromNs, toNs).cpuWait };
+  const { cpuWait, tracer } = timeByState(trace, thread, fromNs, toNs);
+  return { ns: toNs - fromNs, noiseNs: cpuWait + tracer };
 }
 
 /** Which activity opens a connection of a pool is a matter of chance. */
@@ -130,7 +131,8 @@ function operationsOfScript(run: Run, parts: readonly TimePart[]): readonly Oper
 }
 
 function operationOfParts(kind: OperationKind, key: string, parts: readonly TimePart[]): Operation {
-  const sample = { ns: totalTime(parts), cpuWaitNs: sumOf(parts, ({ cpuWaitNs = 0 }) => cpuWaitNs) };
+  const noiseOf = (part: TimePart): Nanoseconds => (isOverhead(part) ? part.ns : (part.cpuWaitNs ?? 0));
+  const sample = { ns: totalTime(parts), noiseNs: sumOf(parts, noiseOf) };
   return { key, kind, name: '', samples: [sample], isPartial: false, commands: [], failed: 0, parts: () => parts };
 }
 

@@ -126,13 +126,9 @@ it('the timeline of a run says which findings of the last one are gone, and comp
   const page = await w.timeline();
   await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · gone: .*never-settled in hang/);
   page.send({ kind: 'compareWithLast' });
-  await until(() => w.contexts.hasComparison);
-  expect(
-    w
-      .rows('comparison')
-      .slice(0, 2)
-      .map(({ tooltip }) => tooltip),
-  ).toEqual([before, after].map(({ file }) => expect.stringContaining(file)));
+  await until(w.comparison);
+  await w.comparison().click('A: ');
+  expect(w.calls('vscode.openWith').concat(w.calls('traceConcurrency.openRun')).length, 'PROBE').toBe(-1);
 });
 
 describe('Runs', () => {

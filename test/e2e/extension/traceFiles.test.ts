@@ -120,12 +120,13 @@ describe('Compare Traces…', () => {
       addStoredRun(w.folder, name, { startedAt: `2026-01-0${day + 1}T00:00:00Z` }),
     );
     await w.execute('compareTraces', w.uri(unlucky), [unlucky, lucky].map(w.uri));
-    const [a, b, difference] = w.rows('comparison');
-    expect([a.tooltip, b.tooltip, difference.label]).toEqual([lucky, unlucky, swap].map((text) => expect.stringContaining(text)));
-    await w.click(difference);
+    expect(w.comparison().text).toContain(swap);
+    await w.comparison().links.find(({ label }) => label === 'bank.mjs:3').click();
     expect([w.cursor(), w.contexts.hasComparison]).toEqual(['bank.mjs:3', true]);
-    await w.click(w.rows('comparison', difference.node).find(({ label }) => label.startsWith('B: withdraw resumed at bank.mjs:7')));
+    await w.comparison().click('B: withdraw resumed at bank.mjs:7');
     expect((await (await w.timeline(unlucky)).last('show')).target.kind).toBe('bookmark');
+    await w.comparison().click('A: ');
+    await w.timeline(lucky);
     await w.execute('closeComparison');
     expect(w.contexts.hasComparison).toBe(false);
   });
@@ -136,7 +137,7 @@ describe('Compare Traces…', () => {
     addStoredRun(w.folder, 'words', { startedAt: '2100-01-01T00:00:00Z' });
     w.page.send({ kind: 'compare' });
     expect((await w.answer('Select the run to compare with bank.mjs', 'bank.mjs')).labels).toEqual(['bank.mjs', 'two words.ts', 'Browse…']);
-    await expect.poll(() => w.rows('comparison')[2]?.label).toContain(swap);
+    await expect.poll(() => w.comparison()?.text).toContain(swap);
   });
 
   it('asks for both runs otherwise, and reports a file that is no trace', async () => {

@@ -166,23 +166,9 @@ function sightsIn({ vscode, folder, statusItems, trees, views, executed, context
     timeline: (name?: string) => until(() => findTab(name ?? '.ctrace')?.panel.webview ?? (name === undefined && panelView()?.webview)),
     panelView,
     /** The page with the result of a search: its text, its links and buttons, and a click on one of them. */
-    result() {
-      const { html, options } = views.get('traceConcurrency.result').webview;
-      const links = [...html.matchAll(/href="command:([\w.]+)\??(.*?)">(.*?)</g)];
-      function follow([, id, query]) {
-        expect(options.enableCommandUris).toContain(id);
-        return vscode.commands.executeCommand(id, ...JSON.parse(decodeURIComponent(query) || '[]'));
-      }
-      return {
-        links: links.map((link) => ({ label: link[3], click: () => follow(link) })),
-        text: html
-          .replace(/<style>.*<\/style>/s, '')
-          .replaceAll(/<.*?>/g, '')
-          .replaceAll('&#34;', '"')
-          .trim(),
-        click: (label: string) => follow(links.find((link) => link[3].includes(label))),
-      };
-    },
+    result: () => pageOf(views.get('traceConcurrency.result'), vscode),
+    /** The same for the view Trace Comparison. Undefined until it is shown. */
+    comparison: () => pageOf(views.get('traceConcurrency.comparison'), vscode),
     status: () => [...statusItems].map(({ text }) => text),
     statusItem: (text: string) => until(() => [...statusItems].find((item) => item.text.includes(text))),
     /** The rows of a tree view below `parent`, each with its `node`. */
@@ -211,4 +197,24 @@ export async function openStored(name: string, options = {}, changes = {}) {
   const page = await window.timeline();
   await page.last?.('opened');
   return { ...window, file, page };
+}
+
+/** The text and the links of a webview without a script. */
+function pageOf(view, vscode) {
+  if (view === undefined) return undefined;
+  const { html, options } = view.webview;
+  const links = [...html.matchAll(/href="command:([\w.]+)\??(.*?)">(.*?)</g)];
+  function follow([, id, query]) {
+    expect(options.enableCommandUris).toContain(id);
+    return vscode.commands.executeCommand(id, ...JSON.parse(decodeURIComponent(query) || '[]'));
+  }
+  return {
+    links: links.map((link) => ({ label: link[3], click: () => follow(link) })),
+    text: html
+      .replace(/<style>.*<\/style>/s, '')
+      .replaceAll(/<.*?>/g, '')
+      .replaceAll('&#34;', '"')
+      .trim(),
+    click: (label: string) => follow(links.find((link) => link[3].includes(label))),
+  };
 }

@@ -1,7 +1,7 @@
 // `trace-concurrency diff` on real runs.
 
 import { expect, it } from 'vitest';
-import { createDiffReport, type DiffReport } from '../../../src/cli/diff/diffReport.ts';
+import { createDiff, type DiffReport } from '../../../src/cli/diff/diffReport.ts';
 import { diffMarkdown } from '../../../src/cli/diff/diffText.ts';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
 import { rankIn } from '../../support/flakyTests.ts';
@@ -14,6 +14,10 @@ async function recordAll(...sources: readonly string[]): Promise<readonly string
   for (const source of sources)
     traces.push(await storedRun({ files: { 'app.mjs': source }, args: ['app.mjs'], folder: `run${traces.length}` }));
   return traces;
+}
+
+function createDiffReport(a: string, b: string): DiffReport {
+  return createDiff(a, b).report;
 }
 
 const client = `import { once } from 'node:events';
@@ -40,11 +44,11 @@ it('diff ignores folders, process ids, ports, timestamps and moved lines, but no
   const [first, moved, changed] = await recordAll(client, `\n\n${client}`, edited);
   expect(await runCliHere(makeFolder(), 'diff', first, moved)).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/^The runs printed different output/),
+    stdout: expect.stringMatching(/^Both runs had the same events.*\n1 printed line differs only in a timestamp/s),
   });
   expect(createDiffReport(first, moved)).toMatchObject({
     differences: [],
-    outputs: [{ lines: { A: expect.stringMatching(/^\d+$/), B: expect.stringMatching(/^\d+$/) } }],
+    outputs: [{ folded: true, lines: { A: expect.stringMatching(/^\d+$/), B: expect.stringMatching(/^\d+$/) } }],
   });
   expect(createDiffReport(first, changed).differences.slice(0, 2)).toMatchObject([
     { message: 'Only in B: top-level code resumed at app.mjs:9.' },
@@ -56,11 +60,12 @@ it('diff reports another winner of a race as JSON and Markdown, and exits with c
   const race = (winner: number): string => `const entries = [Promise.withResolvers(), Promise.withResolvers()];
 setImmediate(() => entries[${winner}].resolve());
 await Promise.race(entries.map(({ promise }) => promise));`;
-  const { code, stdout } = await runCliHere(makeFolder(), 'diff', '--json', ...(await recordAll(race(0), race(1))));
+  const traces = await recordAll(race(0), race(1));
+  const { code, stdout } = await runCliHere(makeFolder(), 'diff', '--json', ...traces);
   const report = JSON.parse(stdout) as DiffReport;
   expect(code).toBe(1);
   expect(report.differences[0]).toMatchObject({ kind: 'race', places: ['A', 'B'].map((run) => ({ run, place: { line: 3 } })) });
-  expect(diffMarkdown(report)).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
+  expect(diffMarkdown(createDiff(traces[0], traces[1]))).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
 });
 
 it('diff starts with the lines of output that differ, which do not change the exit code', async () => {
@@ -75,7 +80,7 @@ it('diff starts with the lines of output that differ, which do not change the ex
     { lines: { A: 'total 6', B: 'total 3' }, places: ['A', 'B'].map((run) => ({ run, place: { line: 2 } })) },
     { lines: { A: null, B: 'lost' }, message: 'Only B printed "lost".' },
   ]);
-  expect(diffMarkdown(report)).toContain('1. A printed "total 6", and B printed "total 3".');
+  expect(diffMarkdown(createDiff(traces[0], traces[1]))).toContain('1. A printed "total 6", and B printed "total 3".');
   expect(createDiffReport(traces[0], traces[0])).toMatchObject({ headline: expect.stringMatching(/^Both runs had the same/), outputs: [] });
 });
 

@@ -1,0 +1,100 @@
+// The table of operations of `diff`, on runs before and after a change.
+
+import { expect, it } from 'vitest';
+import { createDiff, type Diff } from '../../../src/cli/diff/diffReport.ts';
+import { diffLines, diffMarkdown } from '../../../src/cli/diff/diffText.ts';
+import { estimateTokens } from '../../../src/cli/output/tokenBudget.ts';
+import { styleFor } from '../../../src/cli/terminal/style.ts';
+import { describeComparison } from '../../../src/report/comparison.ts';
+import { loadForComparison } from '../../../src/host/traces/loadTrace.ts';
+import { programFiles, storedRun } from '../../support/storedRuns.ts';
+
+const files = programFiles('compare', 'library.mjs', 'client.mjs');
+const lineOf = (code: string): number => files['library.mjs'].split('\n').findIndex((line) => line.includes(code)) + 1;
+const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string => diffLines(diff, { ...styleFor({}), width }).join('\n');
+
+/** `prefix` moves all lines. */
+function library(env: NodeJS.ProcessEnv = {}, prefix = ''): Promise<string> {
+  return storedRun({ files: { ...files, 'library.mjs': prefix + files['library.mjs'] }, args: ['library.mjs'], env });
+}
+
+it('leads with the route whose awaits became concurrent, and lists the differences of order after the table', async () => {
+  const diff = createDiff(await library(), await library({ IS_PARALLEL: '1' }));
+  const figures = { count: 10, medianNs: expect.any(Number), p95Ns: expect.any(Number), commands: 0, failed: 0 };
+  const part = { label: expect.stringContaining('lookUp'), place: expect.objectContaining({ line: lineOf('sleep(Number(LOOKUP_MS') }) };
+  expect(diff.report.operations[0]).toEqual({ name: 'GET /books', kind: 'request', A: figures, B: figures, change: 'faster', part });
+  expect(diff.report.operations.find(({ name }) => name === 'GET /authors')).toMatchObject({ change: 'same', part: null });
+  expect(textOf(diff)).toMatch(/^GET \/books is [\d.]+ times as fast\.\n.*GET \/authors .* within the spread.*\n\d+ differences? of order.*\n {2}1\. /s);
+  expect(diff.report.diverged).toBe(true);
+});
+
+it('names the function that computes less, although both runs have the same events', async () => {
+  const { report } = createDiff(await library({ LAYOUT_MS: '400' }), await library());
+  expect(report.headline).toMatch(/^GET \/books is [\d.]+ times as fast/);
+  expect(report.operations[0].part?.label).toContain('layOut');
+});
+
+it('names the wait that got longer with its new line, after an edit has moved it', async () => {
+  const diff = createDiff(await library(), await library({ LOOKUP_MS: '90' }, '\n\n\n'));
+  expect(diff.report.headline).toMatch(/^GET \/books takes \d+% more time/);
+  expect(diff.report.operations[0]).toMatchObject({ change: 'slower', part: { place: { line: lineOf('sleep(Number(LOOKUP_MS') + 3 } } });
+  expect(diff.comparison.operations[0].part!.A).toBeGreaterThan(170e6);
+  expect(diffMarkdown(diff)).toMatch(/^\|GET \/books\|10 → 10\|.*\|\+\d+%\|.*library\.mjs:\d+\)\|$/m);
+  expect(textOf(diff, 80)).toMatch(/^ {2}GET \/books .*\n {4}lookUp/m);
+});
+
+it('leads with a shorter startup as one sample, and folds the lines with a timestamp, a pid or a port', async () => {
+  const diff = createDiff(await library({ WARMS_IN_TURN: '1' }), await library());
+  const startup = diff.report.operations.find(({ kind }) => kind === 'startup');
+  expect(startup).toMatchObject({ A: { count: 1 }, change: 'unknown', part: { place: { line: lineOf('sleep(700)') } } });
+  expect(diff.report.headline).toMatch(/^The startup took .* instead of .* \(one sample\)\.$/);
+  expect(diff.report.outputs).toMatchObject([/starting as/, /listening on/].map((text) => ({ folded: true, lines: { A: expect.stringMatching(text) } })));
+  expect(textOf(diff)).not.toContain('listening on');
+});
+
+it('counts the commands of an operation whose time stays within the spread', async () => {
+  const { report } = createDiff(await library({ AUTHORS: '6' }), await library());
+  expect(report.operations[0]).toMatchObject({ name: 'GET /authors', A: { commands: 6 }, B: { commands: 1 }, change: 'same' });
+  expect(report.headline).toMatch(/^GET \/authors sends 1 command instead of 6\./);
+});
+
+it('leads with a route that fails now, and does not praise its speed', async () => {
+  const diff = createDiff(await library(), await library({ IS_BROKEN: '1' }));
+  expect(diff.report.headline).toBe('GET /books failed in B (10 of 10), but not in A.');
+  expect(textOf(diff)).not.toMatch(/as fast|less time/);
+});
+
+it('leads with the order for the two runs of a search', async () => {
+  const [A, B] = [await library(), await library({ IS_PARALLEL: '1' })].map((path) => ({ ...loadForComparison(path), isOfSearch: true }));
+  const { headline, leading, differences } = describeComparison({ A, B });
+  expect([headline, leading]).toEqual(['The runs behaved differently.', differences.length]);
+});
+
+it('compares the largest parts of a script, after the results that it has printed', async () => {
+  const script = (ms: number, prefix: string) => {
+    const source = `${prefix}import { setTimeout as sleep } from 'node:timers/promises';
+async function fetchRates() { await sleep(${ms}); }
+async function save() { await sleep(300); }
+await fetchRates();
+await save();
+console.log('waited', ${ms});`;
+    return storedRun({ files: { 'import.mjs': source }, args: ['import.mjs'] });
+  };
+  const diff = createDiff(await script(2500, ''), await script(200, '\n'));
+  const parts = diff.report.operations.filter(({ kind }) => kind === 'part').slice(0, 2);
+  expect(parts).toMatchObject([3, 4].map((line) => ({ A: { count: 1 }, B: { count: 1 }, change: 'unknown', part: { place: { line } } })));
+  expect(textOf(diff)).toMatch(/^The runs printed different output\..*1\. A printed "waited 2500".*\nThe run took .* \(one sample\)\./s);
+});
+
+it('keeps the Markdown of many operations with long names within 2,000 tokens', async () => {
+  const { report, comparison } = createDiff(await library(), await library({ IS_PARALLEL: '1' }));
+  const long = '|<b>@x'.repeat(500);
+  const operations = Array.from({ length: 300 }, () => ({ ...comparison.operations[0], name: long }));
+  const differences = Array.from({ length: 50 }, () => ({ ...report.differences[0], message: long }));
+  for (const leading of [0, 2, 50]) {
+    const texts = { headline: long, missing: [long], traces: { A: long, B: long } };
+    const markdown = diffMarkdown({ report: { ...report, ...texts, differences }, comparison: { ...comparison, operations, leading, summary: long } });
+    expect(estimateTokens(markdown)).toBeLessThanOrEqual(2000);
+    expect(markdown).not.toContain('<b>');
+  }
+});
