@@ -1,8 +1,9 @@
 // Splits the time of an outgoing call into queued, sent and answered, and finds the call that has ended a wait.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
-import type { SliceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SliceIndex, SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -59,6 +60,21 @@ const callsByBlock = oncePerTrace((trace) => {
   }
   return byBlock;
 });
+
+/** By the task of a socket: the calls whose responses it has read, in the order of their starts. */
+const callsBySocket = oncePerTrace((trace) => {
+  const reads = [...callsByBlock(trace)].filter(([, call]) => call >= 0);
+  reads.sort(([, a], [, b]) => trace.spans.startNs.at(a) - trace.spans.startNs.at(b));
+  return Map.groupBy(reads, ([block]) => trace.slices.task[block]);
+});
+
+/** The call whose response a socket was waiting for or reading at a time; −1 if there is none. O(log calls). */
+export function callOnSocket(trace: Trace, socket: TaskIndex, atNs: Nanoseconds): SpanIndex {
+  const { startNs, endNs } = trace.spans;
+  const reads = callsBySocket(trace).get(socket) ?? [];
+  const [, call = -1] = reads[countBefore(reads.length, (at) => startNs.at(reads[at][1]) <= atNs) - 1] ?? [];
+  return call >= 0 && atNs <= endNs.at(call) ? call : -1;
+}
 
 function blockAt(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): SliceIndex {
   const block = Number.isNaN(atNs) ? -1 : (pointOfThread(trace, thread, atNs)?.block ?? -1);

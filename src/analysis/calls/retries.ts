@@ -113,9 +113,11 @@ function addRetry(
 
 /** `HTTP 429 from GET example.com/items`, if the task is the timer of a back-off; otherwise null. */
 export function reasonOfBackOff(trace: Trace, timer: TaskIndex): TranslatableText | null {
-  const { spans, strings } = trace;
   const failed = trace.tasks.kind[timer] === taskCode.timer ? retriesOf(trace).backOffs.get(timer) : undefined;
-  if (failed === undefined) return null;
+  return failed === undefined ? null : reasonOfRetry(trace, failed);
+}
+
+export function reasonOfRetry({ spans, strings }: Trace, failed: SpanIndex): TranslatableText {
   const [name, detail] = [strings[spans.name[failed]], strings[spans.detail[failed]]];
   return detail === 'aborted' ? translatableText('the aborted call {0}', name) : translatableText('{0} from {1}', detail, name);
 }

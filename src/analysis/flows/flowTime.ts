@@ -16,10 +16,12 @@ import { endOfActivity } from '../activities/endOfActivity.ts';
 import { exactNameOf } from '../activities/exactName.ts';
 import { requestOfCall } from '../attribution/caused.ts';
 import { causesOfActivity, previousAttemptOf } from '../attribution/handoffs.ts';
-import { serviceWaitOf } from '../services/serviceWaits.ts';
+import { startsOf } from '../attribution/startedSpans.ts';
 import { ActivitySums, type ActivityWait } from '../workload/activityTime.ts';
-import { type PartKind, type PartLabel, partLabel } from '../workload/partLabels.ts';
-import type { TimePart } from '../workload/timeParts.ts';
+import { callThatEnded } from '../workload/callOfStep.ts';
+import type { InnerTime } from '../workload/ownCalls.ts';
+import { type PartKind, type PartLabel, partLabel, unnamedKinds } from '../workload/partLabels.ts';
+import type { Occurrence, TimePart } from '../workload/timeParts.ts';
 import { durationOfFlow, extentOfFlow } from './flows.ts';
 import type { FlowPart } from './flowTree.ts';
 import { type QueueWait, queueWaitOf } from './queueWaits.ts';
@@ -31,9 +33,6 @@ export interface FlowTime {
   /** The waits in queues on the chain. */
   readonly waits: readonly QueueWait[];
 }
-
-/** These labels don't say what has ended a wait, so it can have been a handler that the activity has called. */
-const openKinds: ReadonlySet<PartKind> = new Set(['call', 'io', 'wait']);
 
 /** O(parts + slices of the activities on the chain). */
 export function timeOfFlow(trace: Trace, parts: readonly FlowPart[]): FlowTime {
@@ -98,33 +97,43 @@ class FlowSums extends ActivitySums {
   }
 
   override addWait(own: ActivityWait): void {
-    const { span, occurrence } = own;
-    const label = own.wait < 0 && span !== this.#first ? this.#label('activity', exactNameOf(this.trace, span)) : own.label;
-    // The time of a busy thread has been counted, and it is not known where in the occurrence it lies.
-    let remainingNs = own.ns;
-    let nowNs = occurrence.toNs;
-    for (const inner of this.#spansDuring(own)) {
-      const toNs = endOfActivity(this.trace, inner);
-      if (toNs > nowNs && own.wait >= 0) continue;
-      const endNs = Math.min(toNs, nowNs);
-      const fromNs = Math.max(this.trace.spans.startNs.at(inner), occurrence.fromNs, endNs - remainingNs);
-      if (fromNs >= endNs) continue;
-      this.addActivity(inner, { fromNs, toNs: endNs });
-      remainingNs -= endNs - fromNs;
-      nowNs = fromNs;
-    }
-    super.addWait({ ...own, label, ns: remainingNs });
+    const isUnseenInner = own.wait < 0 && own.span !== this.#first;
+    super.addWait(isUnseenInner ? { ...own, label: this.#label('activity', exactNameOf(this.trace, own.span)) } : own);
   }
 
-  /** The spans that a wait can have been for, the one that ended last first. */
-  #spansDuring({ span, wait, label }: ActivityWait): readonly SpanIndex[] {
+  /** Adds the request that a call has caused, and the handlers and spans below the activity. */
+  protected override innerTimesOf(own: ActivityWait): readonly InnerTime[] {
     const { trace } = this;
-    const call = serviceWaitOf(trace, wait)?.command.span;
-    if (call !== undefined) return [requestOfCall(trace, call)].filter((request) => request >= 0);
-    if (wait >= 0 && !openKinds.has(label.kind)) return [];
-    const children = (this.#children.get(span) ?? []).map(({ item }) => item.index);
-    const candidates = wait < 0 ? children : children.filter((child) => ownerCodes.has(trace.spans.kind[child]));
-    return candidates.sort((a, b) => endOfActivity(trace, b) - endOfActivity(trace, a));
+    const { span, wait, label, occurrence } = own;
+    const timeOf = (inner: SpanIndex): InnerTime => ({
+      span: inner,
+      label,
+      fromNs: trace.spans.startNs.at(inner),
+      toNs: endOfActivity(trace, inner),
+    });
+    const call = wait < 0 ? null : callThatEnded(trace, wait);
+    if (call !== null) return [timeOf(call.span)];
+    if (wait >= 0 && !unnamedKinds.has(label.kind)) return [];
+
+    const children = (this.#children.get(span) ?? []).map(({ item }) => timeOf(item.index));
+    const below = children.filter((child) => !startsOf(trace).has(child.span));
+    // A recorded wait was not for a handler that has outlasted it.
+    const awaited = wait < 0 ? below : below.filter(({ toNs }) => toNs <= (trace.waits.endNs.at(wait) || occurrence.toNs));
+    const calls = super.innerTimesOf(wait < 0 ? { ...own, label: this.#label('unseen', '') } : own);
+    return awaited.length === 0 ? calls : [...calls, ...awaited].sort((a, b) => a.fromNs - b.fromNs);
+  }
+
+  protected override addInnerTime(inner: InnerTime, occurrence: Occurrence): void {
+    const { trace } = this;
+    const isCall = inner.span < 0 || startsOf(trace).has(inner.span);
+    if (!isCall) return this.addActivity(inner.span, occurrence);
+    const request = inner.span < 0 ? -1 : requestOfCall(trace, inner.span);
+    if (request < 0) return super.addInnerTime(inner, occurrence);
+
+    const fromNs = clamp(trace.spans.startNs.at(request), occurrence.fromNs, occurrence.toNs);
+    const toNs = clamp(endOfActivity(trace, request), fromNs, occurrence.toNs);
+    this.addActivity(request, { fromNs, toNs });
+    this.parts.add(inner.label, occurrence, occurrence.toNs - occurrence.fromNs - (toNs - fromNs));
   }
 
   #addTo(span: SpanIndex, { kind, detail }: { kind: PartKind; detail: string }, range: TimeRange): void {

@@ -27,11 +27,14 @@ import type { Pausable } from '../pausable.ts';
 import { type DecidingWait, findDecidingWaits } from './decidingWaits.ts';
 import { Delays } from './delays.ts';
 import { labelTime } from './labelTime.ts';
-import { type PartLabel, partLabel } from './partLabels.ts';
+import { type InnerTime, ownCallsOf } from './ownCalls.ts';
+import { type PartLabel, partLabel, unnamedKinds } from './partLabels.ts';
 import { stretchesOf } from './stretches.ts';
 import { type Occurrence, type TimePart, TimeParts } from './timeParts.ts';
 
 const activitiesBetweenPauses = 500;
+/** One wait looks at so many of the last inner times that started before its end. */
+const maxInnerTimes = 1000;
 
 /** A time in which an activity has waited. */
 export interface ActivityWait {
@@ -75,8 +78,32 @@ export class ActivitySums {
     new ActivityWalk(this, span, range).addAll();
   }
 
-  addWait({ label, occurrence, ns }: ActivityWait): void {
-    this.parts.add(label, occurrence, ns);
+  /** Gives the inner times their share of a wait, from its end backwards. The rest keeps the label of the wait. */
+  addWait(own: ActivityWait): void {
+    const { label, occurrence } = own;
+    const inner = this.innerTimesOf(own);
+    const end = countBefore(inner.length, (at) => inner[at].fromNs < occurrence.toNs);
+    // The time of a busy thread has been counted, and it is not known where in the occurrence it lies.
+    let remainingNs = own.ns;
+    let nowNs = occurrence.toNs;
+    for (let at = end - 1; at >= Math.max(0, end - maxInnerTimes); at--) {
+      const toNs = Math.min(inner[at].toNs, nowNs);
+      const fromNs = Math.max(inner[at].fromNs, occurrence.fromNs, toNs - remainingNs);
+      if (fromNs >= toNs) continue;
+      this.addInnerTime(inner[at], { ...occurrence, fromNs, toNs });
+      remainingNs -= toNs - fromNs;
+      nowNs = fromNs;
+    }
+    this.parts.add(label, occurrence, remainingNs);
+  }
+
+  /** In the order of their starts. */
+  protected innerTimesOf({ span, label }: ActivityWait): readonly InnerTime[] {
+    return label.location === null && unnamedKinds.has(label.kind) ? ownCallsOf(this.trace, span) : [];
+  }
+
+  protected addInnerTime({ label }: InnerTime, occurrence: Occurrence): void {
+    this.parts.add(label, occurrence);
   }
 
   /** Call it once, after the last activity. */

@@ -16,11 +16,11 @@ import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { reasonOfBackOff } from '../calls/retries.ts';
 import { synchronousCodeIn } from '../path/busyCode.ts';
 import { codeBesideTick } from '../path/codeOfStep.ts';
-import { commandOfStep } from '../path/commandOfStep.ts';
 import type { PathStep } from '../path/pathSteps.ts';
 import { blockingCallsIn, blockingCallsOf } from '../stalls/blockingCalls.ts';
 import { threadName } from '../threadNames.ts';
 import { isLoadingRecorded } from '../time/threadWork.ts';
+import { callOfStep } from './callOfStep.ts';
 import { type NewLabel, type PartKind, type PartLabel, partLabel } from './partLabels.ts';
 
 /** `blocked`: as `ran`, but the code has kept the thread from the work that is being explained. */
@@ -149,8 +149,8 @@ function labelOfWait(trace: Trace, step: PathStep): NewLabel {
     return { kind: 'exit', name: threadName(trace, threadOfEvent(trace, trace.events.cause[row.index])), location: null };
   if (trace.waits.reason[row.index] === reasonCode['Atomics.wait']) return { kind: 'sleep', ...waiter };
 
-  const command = commandOfStep(trace, step);
-  if (command !== null) return { kind: commandKinds[command.basis], ...waiter, detail: command.name };
+  const command = callOfStep(trace, step);
+  if (command !== null) return { kind: commandKinds[command.basis], ...waiter, detail: trace.strings[trace.spans.name[command.span]] };
   const beside = codeBesideTick(trace, step);
   if (beside !== null) return { kind: 'timerOrCode', ...waiter, detail: beside };
   const callback = callbackThatEnded(trace, row.index);

@@ -57,6 +57,9 @@ export type PartKind = keyof typeof states;
 
 export const partStates: Readonly<Record<PartKind, PartState>> = states;
 
+/** These kinds don't say what has ended a wait. */
+export const unnamedKinds: ReadonlySet<PartKind> = new Set(['call', 'io', 'wait', 'unknown', 'unseen']);
+
 export interface PartLabel {
   readonly kind: PartKind;
   /** The function that ran or waited, or a module. Empty for top-level code, an anonymous callback, Node.js and libraries. */

@@ -18,12 +18,9 @@ it('without samples of the launcher and without the addon, a call that waits is 
   const file = join(makeFolder(), 'app.cjs');
   const wait = `require('child_process').execFileSync(process.execPath, ['-e', 'setTimeout(() => {}, 600)'])`;
   writeFileSync(file, `setTimeout(() => ${wait}, 150);`);
-  const times = timeByState(
-    await startDirectly(process.execPath, file, { level: 'full', writeMode: 'buffered', thresholds: realThresholds }).trace,
-    0,
-    0,
-    Infinity,
-  );
+  const trace = await startDirectly(process.execPath, file, { level: 'full', writeMode: 'buffered', thresholds: realThresholds }).trace;
+  const times = timeByState(trace, 0, 0, Infinity);
+  expect(observationsOf(trace, 'syncChild').map(({ name }) => name)).toEqual([expect.stringMatching(/^execFileSync node/)]);
   expect(times.offCpu).toBeGreaterThan(300e6);
   expect(times.blocked).toBe(0);
 });

@@ -6,11 +6,11 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { callsOf, commandOfWait } from '../../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, sentAt, unreadFrom } from '../../../src/analysis/attribution/commandFacts.ts';
 import { differenceOf, findCommandSwaps } from '../../../src/analysis/diff/compareCommands.ts';
-import { commandOfStep } from '../../../src/analysis/path/commandOfStep.ts';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { describeServiceWait, serviceWaitOf } from '../../../src/analysis/services/serviceWaits.ts';
 import { commandsByTable } from '../../../src/analysis/services/tables.ts';
+import { callOfStep } from '../../../src/analysis/workload/callOfStep.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { reportHistory } from '../../../src/cli/check/historyReport.ts';
 import { exportNdjson } from '../../../src/interchange/ndjson.ts';
@@ -196,7 +196,10 @@ describe('the commands of services', () => {
     const index = [...spans.name].findIndex(
       (name, span) => spans.kind[span] === spanCode.request && trace.strings[name] === 'GET /byAnotherName',
     );
-    const path = Array.from(criticalPath(trace, { kind: 'span', index }), (step) => `${step.name} ${commandOfStep(trace, step)?.name}`);
+    const path = Array.from(
+      criticalPath(trace, { kind: 'span', index }),
+      (step) => `${step.name} ${trace.strings[trace.spans.name[callOfStep(trace, step)?.span]]}`,
+    );
     expect(path).toContain('load Postgres SELECT');
   });
 

@@ -108,5 +108,5 @@ it('a crash is followed by its error, and not by where the time went', async () 
 async function load() { await sleep(900); throw new Error('no such file'); }
 await load();`);
   const { outcome, findings } = createCheckReport(trace, null);
-  expect([outcome, findings[0].rule]).toEqual([expect.stringMatching(/^Exit code 1 after [\d.]+ m?s\.$/), 'uncaught-error']);
+  expect([outcome, findings[0].rule]).toEqual([expect.stringMatching(/^Exit code 1 after [\d.]+ m?s\.$/), 'unhandled-rejection']);
 });
