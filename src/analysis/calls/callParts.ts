@@ -1,5 +1,6 @@
 // Splits the time of an outgoing call into queued, sent and answered, and finds the call that has ended a wait.
 
+import { taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
@@ -65,8 +66,17 @@ const callsByBlock = oncePerTrace((trace) => {
 const callsBySocket = oncePerTrace((trace) => {
   const reads = [...callsByBlock(trace)].filter(([, call]) => call >= 0);
   reads.sort(([, a], [, b]) => trace.spans.startNs.at(a) - trace.spans.startNs.at(b));
-  return Map.groupBy(reads, ([block]) => trace.slices.task[block]);
+  return Map.groupBy(reads, ([block]) => ioBehind(trace, trace.slices.task[block]));
 });
+
+const maxTicks = 16;
+
+/** A stream passes on what it has read in a later tick. Returns the callback of I/O that has started the ticks; −1 if there is none. */
+function ioBehind({ tasks }: Trace, task: TaskIndex): TaskIndex {
+  let current = task;
+  for (let ticks = 0; ticks < maxTicks && tasks.kind[current] === taskCode.tick; ticks++) current = tasks.parent[current];
+  return tasks.kind[current] === taskCode.io ? current : -1;
+}
 
 /** The call whose response a socket was waiting for or reading at a time; −1 if there is none. O(log calls). */
 export function callOnSocket(trace: Trace, socket: TaskIndex, atNs: Nanoseconds): SpanIndex {

@@ -25,9 +25,9 @@ export function callOfStep(trace: Trace, { what, row, chain, startNs, endNs }: P
   if (what !== 'waited' || row?.kind !== 'wait') return null;
   const task = trace.waits.task[row.index];
   const isIo = taskKinds[trace.tasks.kind[task]] === 'io';
-  if (!isIo) return row.index === chain?.wait ? callThatEnded(trace, chain.wait) : null;
-
   const middleNs = (startNs + endNs) / 2;
+  if (!isIo) return row.index === chain?.wait ? (callThatEnded(trace, row.index) ?? commandAt(trace, row.index, middleNs)) : null;
+
   const outgoing = callOnSocket(trace, task, middleNs);
   if (outgoing >= 0) return { span: outgoing, basis: 'recorded' };
   return chain === null ? null : (commandAt(trace, chain.wait, middleNs) ?? callThatEnded(trace, chain.wait));

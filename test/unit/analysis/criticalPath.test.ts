@@ -86,13 +86,13 @@ describe('criticalPath', () => {
     const main = `A: spawn(B) ${sleeps}${idle(1000)}${wakes} exit`;
     const worker = `B:${idle(1)}enter(g) b1${idle(950)}exit(g) exit`;
     const trace = traceFromText(`${main}\n${worker}`, { ...normalExit, atNs: 1001e6 });
-    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/of which f .* waited/);
+    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/ went into waiting for timers in f /);
   });
 
   it('is searched for the report of a run that waits for a timer beside a busy loop', () => {
     const loop = `before(i)${idle(5)}after(i) `.repeat(200);
     const trace = traceFromText(`A: call(setInterval) init(i,Timeout) ${sleeps} ${loop}${wakes} exit`, { ...normalExit, atNs: 1005e6 });
-    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/of which f .* waited/);
+    expect(createCheckReport(trace, null, { isBrief: true }).outcome).toMatch(/ went into waiting for timers in f /);
   });
 
   it.each([

@@ -53,7 +53,7 @@ it('a command whose answer hides its outcome is answered, and explains its wait'
 it('a presumed command is worded as such in the critical path', () => {
   const trace = traceWith('succeeded', 1);
   const times = [...criticalPath(trace, { kind: 'task', index: trace.tasks.count - 1 })].flatMap((step) => labelTime(trace, step));
-  const detailed = times.filter(({ label }) => label.detail !== '');
+  const detailed = times.filter(({ label }) => label.kind !== 'run' && label.kind !== 'ready');
   expect(detailed.map(({ label }) => actionOfLabel(trace, label, 0).label)).toEqual([expect.stringContaining(', probably for ')]);
 });
 
