@@ -25,9 +25,11 @@ function withoutAlignment(command: string, text: string): string {
   return command.startsWith('trace-concurrency flows ') ? text.replaceAll(/(?<=\w) {2,}/g, '  ') : text;
 }
 
-/** On a busy machine, the headline of a run also has this time. */
+/** On a busy machine, the report of a run also has this time. */
 function withoutCpuWait(text: string): string {
-  return text.replace(/, of which [\d.]+ m?s went into waiting for a CPU: .*(?=\.$)/m, '');
+  return text
+    .replace(/, of which [\d.]+ m?s went into waiting for a CPU: .*(?=\.$)/m, '')
+    .replace(/^.+ waited [\d.]+ m?s for a CPU: [^]*?\.\n/m, '');
 }
 
 const tutorials = readdirSync(tutorialsFolder).filter((name) => name.endsWith('.md'));
