@@ -1,7 +1,7 @@
 // Compares two runs, and words the result: its headline, and the sentences on what has become faster or slower.
 
 import { isBeyondSpread } from '../analysis/diff/changeOfTime.ts';
-import { type ComparedOperation, failsInOneRun } from '../analysis/diff/compareOperations.ts';
+import { type ComparedOperation, failsInOneRun, isOfScript } from '../analysis/diff/compareOperations.ts';
 import { type Comparison, compareTraces } from '../analysis/diff/compareTraces.ts';
 import type { RunName } from '../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../analysis/diff/step.ts';
@@ -53,14 +53,13 @@ function nameOf({ kind, name }: ComparedOperation): string {
 /** The largest change, and the next one. Null if nothing has changed. */
 function describeChanges(operations: readonly OperationRow[]): string | null {
   // What fails early is fast, which is no gain.
-  const [first, ...others] = operations.filter((row) => row.hasChanged && !failsInOneRun(row));
-  if (first === undefined) return null;
+  const changed = operations.filter((row) => row.hasChanged && !failsInOneRun(row));
+  if (changed.length === 0) return null;
 
-  // A script and its parts contain the time of all other operations, so they would repeat the first sentence.
-  const isOfScript = ({ kind }: OperationRow): boolean => kind === 'run' || kind === 'part';
-  const second = others.find((row) => !isOfScript(row) && (!isOfScript(first) || row.kind !== 'startup'));
-  const whole = first.kind === 'part' ? operations.find(({ kind, hasChanged }) => kind === 'run' && hasChanged) : undefined;
-  return [whole ?? first, ...(second === undefined ? [] : [second])].map(describeChange).join(' ');
+  // A part can shrink without a gain for the run, so a script is described as a whole if that has changed.
+  const ofScript = changed.find(({ kind, hasOtherTime }) => kind === 'run' && hasOtherTime) ?? changed.find(isOfScript);
+  const distinct = new Set(changed.map((row) => (isOfScript(row) ? ofScript! : row)));
+  return [...distinct].slice(0, 2).map(describeChange).join(' ');
 }
 
 function describeChange(row: OperationRow): string {

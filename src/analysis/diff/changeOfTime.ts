@@ -23,6 +23,8 @@ const minDeviations = 2.6;
 const drift = { share: 0.1, ns: 1e6 };
 /** Without a spread, only so large a change is worth a sentence. */
 const notable = { share: 0.2, ns: 100e6 };
+/** The noise comes from samples of the operating system, so this share of it can be wrong. */
+const noiseError = 0.25;
 
 export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): TimeVerdict {
   if (Math.min(a.length, b.length) < minSamples) return 'few';
@@ -38,11 +40,12 @@ export function isBeyondSpread(verdict: string): verdict is 'faster' | 'slower' 
   return verdict === 'faster' || verdict === 'slower';
 }
 
-/** Whether the medians of few samples are far apart, even if all noise of the slower run is taken off. */
+/** Whether the medians of few samples differ, and are far apart without their noise. */
 export function isNotable(a: readonly TimeSample[], b: readonly TimeSample[]): boolean {
-  const isFarAbove = (slow: readonly TimeSample[], fast: readonly TimeSample[]): boolean =>
-    directionBeyond(notable, sortedTimes(fast), sortedOwnTimes(slow)) > 0;
-  return isFarAbove(a, b) || isFarAbove(b, a);
+  const noiseOf = (samples: readonly TimeSample[]): Nanoseconds => percentileOf(Float64Array.from(samples, ({ noiseNs }) => noiseNs).sort(), 0.5);
+  const doubtNs = noiseError * Math.max(noiseOf(a), noiseOf(b));
+  const direction = directionBeyond({ ...notable, ns: notable.ns + doubtNs }, sortedOwnTimes(a), sortedOwnTimes(b));
+  return direction !== 0 && direction === directionBeyond({ ...drift, ns: notable.ns }, sortedTimes(a), sortedTimes(b));
 }
 
 export function sortedTimes(samples: readonly TimeSample[]): Float64Array {

@@ -1,5 +1,6 @@
 // Pairs the operations of two runs, and sorts them by how much they have changed.
 
+import { sumOf } from '../../model/sumOf.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isBeyondSpread, isNotable, judgeTime, percentileOf, sortedTimes, type TimeVerdict } from './changeOfTime.ts';
 import type { RunName } from './difference.ts';
@@ -25,7 +26,7 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
   /** Of an activity; otherwise empty. */
   readonly name: string;
   readonly verdict: OperationVerdict;
-  /** Whether its time or its number of commands has changed enough for a headline. */
+  /** Whether its time or its number of commands has changed enough for a headline, and not only because of another operation. */
   readonly hasChanged: boolean;
   /** Whether its time has. With the verdict `few`, that can be chance. */
   readonly hasOtherTime: boolean;
@@ -45,7 +46,7 @@ const maxExplained = 20;
 
 /** The changes beyond the spread first, then the other changes, and then the rest. Within each group, the largest change of the median first. */
 export function compareOperations(runs: Runs): readonly ComparedOperation[] {
-  const judged = pairOperations(runs).map(judge);
+  const judged = withoutRepeatedChanges(pairOperations(runs).map(judge));
   judged.sort((one, other) => groupOf(one) - groupOf(other) || Math.abs(growthOf(other)) - Math.abs(growthOf(one)));
   return judged.map(({ pair, ...operation }, at) => {
     if (operation.kind === 'part') return { ...operation, part: ownPartOf(pair) };
@@ -86,6 +87,19 @@ function judge(pair: Pair): Judged {
   return { pair, kind, name, A, B, verdict, hasOtherTime, hasChanged: hasOtherTime || hasOtherCommands };
 }
 
+/** A script and its parts contain the time and the commands of its other operations, so they would repeat their changes. */
+function withoutRepeatedChanges(judged: readonly Judged[]): Judged[] {
+  const inner = judged.filter((operation) => operation.hasChanged && !isOfScript(operation));
+  const innerNs = sumOf(inner, (operation) => Math.abs(growthOf(operation)) * operation.B!.count);
+  const isOwnChange = (operation: Judged): boolean => operation.hasOtherTime && Math.abs(growthOf(operation)) > 2 * innerNs;
+  const isRepeated = (operation: Judged): boolean => inner.length > 0 && isOfScript(operation) && !isOwnChange(operation);
+  return judged.map((operation) => (isRepeated(operation) ? { ...operation, hasChanged: false } : operation));
+}
+
+export function isOfScript({ kind }: Pick<ComparedOperation, 'kind'>): boolean {
+  return kind === 'run' || kind === 'part';
+}
+
 function verdictOf({ A, B }: Pair): OperationVerdict {
   if (A === undefined || B === undefined) return 'unpaired';
   return A.isPartial || B.isPartial ? 'partial' : judgeTime(A.samples, B.samples);
@@ -104,11 +118,11 @@ function figuresOf(operation: Operation | undefined): OperationFigures | null {
   };
 }
 
-/** As in the table: changes, then operations that are measured, then those that only a few samples stand for. */
-function groupOf({ verdict, hasChanged }: Judged): number {
+function groupOf({ verdict, hasChanged, hasOtherTime }: Judged): number {
   if (isBeyondSpread(verdict)) return 0;
   if (hasChanged) return 1;
-  return verdict === 'same' || verdict === 'noise' ? 2 : 3;
+  if (hasOtherTime || verdict === 'noise') return 2;
+  return verdict === 'same' ? 3 : 4;
 }
 
 /** A part that a run lacks has taken no time there. An activity that it lacks has no change. */

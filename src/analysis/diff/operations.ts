@@ -109,13 +109,10 @@ function startupUntilReady(trace: Trace, activities: readonly SpanIndex[]): Oper
   const ready = listens.filter(({ atNs }) => atNs <= firstNs).sort((a, b) => b.atNs - a.atNs)[0];
   if (ready === undefined) return null;
 
-  const parts = (): readonly TimePart[] => {
-    const time = new RunTime(trace, criticalPath(trace, { kind: 'time', ...ready }));
-    for (let position = 0; position < time.path.length; position++) time.label(position);
-    return time.parts;
-  };
-  const samples = [sampleBetween(trace, ready.thread, 0, ready.atNs)];
-  return { ...operationOfParts('startup', 'startup', []), samples, commands: commandsUntil(trace, ready.atNs), parts };
+  const time = new RunTime(trace, criticalPath(trace, { kind: 'time', ...ready }));
+  for (let position = 0; position < time.path.length; position++) time.label(position);
+  const startup = operationOfParts('startup', 'startup', time.parts);
+  return { ...startup, samples: [{ ...startup.samples[0], ns: ready.atNs }], commands: commandsUntil(trace, ready.atNs) };
 }
 
 function startupAmong(parts: readonly TimePart[]): Operation | null {

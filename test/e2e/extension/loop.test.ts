@@ -127,8 +127,9 @@ it('the timeline of a run says which findings of the last one are gone, and comp
   await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · gone: .*never-settled in hang/);
   page.send({ kind: 'compareWithLast' });
   await until(w.comparison);
-  await w.comparison().click('A: ');
-  expect(w.calls('vscode.openWith').concat(w.calls('traceConcurrency.openRun')).length, 'PROBE').toBe(-1);
+  for (const name of ['A: ', 'B: ']) await w.comparison().click(name);
+  const opened = w.calls('traceConcurrency.openRun').map(([{ run }]) => run.file);
+  expect(opened).toEqual([before.file, after.file]);
 });
 
 describe('Runs', () => {

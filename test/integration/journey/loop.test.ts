@@ -141,7 +141,10 @@ it('says after Run Again that the mended findings are gone, selects the new run,
   await workbench.takeScreenshot('loop-mended');
 
   await line.getByRole('button', { name: 'Compare the two runs' }).click();
-  await workbench.page.locator('.monaco-list-row', { hasText: 'A: stock.test.js' }).waitFor();
+  await poll(async () => {
+    const links = workbench.page.frames().map((frame) => frame.getByRole('link', { name: 'A: stock.test.js' }).count().catch(() => 0));
+    return (await Promise.all(links)).includes(1);
+  }).toBe(true);
   await workbench.takeScreenshot('loop-compared');
 });
 

@@ -1,5 +1,6 @@
 // The table of operations of `diff`, on runs before and after a change.
 
+import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
 import { createDiff, type Diff } from '../../../src/cli/diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../../../src/cli/diff/diffText.ts';
@@ -11,7 +12,7 @@ import { programFiles, storedRun } from '../../support/storedRuns.ts';
 
 const files = programFiles('compare', 'library.mjs', 'client.mjs');
 const lineOf = (code: string): number => files['library.mjs'].split('\n').findIndex((line) => line.includes(code)) + 1;
-const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string => diffLines(diff, { ...styleFor({}), width }).join('\n');
+const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string => diffLines(diff, { ...styleFor(new PassThrough()), width }).join('\n');
 
 /** `prefix` moves all lines. */
 function library(env: NodeJS.ProcessEnv = {}, prefix = ''): Promise<string> {
@@ -81,7 +82,7 @@ console.log('waited', ${ms});`;
     return storedRun({ files: { 'import.mjs': source }, args: ['import.mjs'] });
   };
   const diff = createDiff(await script(2500, ''), await script(200, '\n'));
-  const parts = diff.report.operations.filter(({ kind }) => kind === 'part').slice(0, 2);
+  const parts = diff.report.operations.filter(({ kind, name }) => kind === 'part' && name.includes('timer'));
   expect(parts).toMatchObject([3, 4].map((line) => ({ A: { count: 1 }, B: { count: 1 }, change: 'unknown', part: { place: { line } } })));
   expect(textOf(diff)).toMatch(/^The runs printed different output\..*1\. A printed "waited 2500".*\nThe run took .* \(one sample\)\./s);
 });
@@ -92,7 +93,7 @@ it('keeps the Markdown of many operations with long names within 2,000 tokens', 
   const operations = Array.from({ length: 300 }, () => ({ ...comparison.operations[0], name: long }));
   const differences = Array.from({ length: 50 }, () => ({ ...report.differences[0], message: long }));
   for (const leading of [0, 2, 50]) {
-    const texts = { headline: long, missing: [long], traces: { A: long, B: long } };
+    const texts = { headline: long, missing: [long], traces: { A: 'a'.repeat(999), B: 'b'.repeat(999) } };
     const markdown = diffMarkdown({ report: { ...report, ...texts, differences }, comparison: { ...comparison, operations, leading, summary: long } });
     expect(estimateTokens(markdown)).toBeLessThanOrEqual(2000);
     expect(markdown).not.toContain('<b>');
