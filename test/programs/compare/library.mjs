@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const { LOOKUP_MS = 60, LAYOUT_MS = 1, SHELVES = 3, AUTHORS = 1, IS_PARALLEL, WARMS_IN_TURN, IS_BROKEN } = process.env;
+const { LOOKUP_MS = 60, LAYOUT_MS = 1, SHELVES = 3, AUTHORS = 1, WARM_MS = 1, IS_PARALLEL, WARMS_IN_TURN, IS_BROKEN } = process.env;
 const db = new DatabaseSync(':memory:');
 db.exec('CREATE TABLE authors (id INTEGER)');
 
@@ -17,7 +17,7 @@ async function layOut() {
 }
 
 async function warmShelf() {
-  await sleep(700);
+  await sleep(Number(WARM_MS));
 }
 
 async function each(isParallel, work) {

@@ -8,16 +8,10 @@ import { estimateTokens } from '../../../src/cli/output/tokenBudget.ts';
 import { styleFor } from '../../../src/cli/terminal/style.ts';
 import { describeComparison } from '../../../src/report/comparison.ts';
 import { loadForComparison } from '../../../src/host/traces/loadTrace.ts';
-import { programFiles, storedRun } from '../../support/storedRuns.ts';
+import { library, lineOf } from '../../support/libraryRuns.ts';
+import { storedRun } from '../../support/storedRuns.ts';
 
-const files = programFiles('compare', 'library.mjs', 'client.mjs');
-const lineOf = (code: string): number => files['library.mjs'].split('\n').findIndex((line) => line.includes(code)) + 1;
 const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string => diffLines(diff, { ...styleFor(new PassThrough()), width }).join('\n');
-
-/** `prefix` moves all lines. */
-function library(env: NodeJS.ProcessEnv = {}, prefix = ''): Promise<string> {
-  return storedRun({ files: { ...files, 'library.mjs': prefix + files['library.mjs'] }, args: ['library.mjs'], env });
-}
 
 it('leads with the route whose awaits became concurrent, and lists the differences of order after the table', async () => {
   const diff = createDiff(await library(), await library({ IS_PARALLEL: '1' }));
@@ -45,9 +39,9 @@ it('names the wait that got longer with its new line, after an edit has moved it
 });
 
 it('leads with a shorter startup as one sample, and folds the lines with a timestamp, a pid or a port', async () => {
-  const diff = createDiff(await library({ WARMS_IN_TURN: '1' }), await library());
+  const diff = createDiff(await library({ WARM_MS: '3000', WARMS_IN_TURN: '1' }), await library({ WARM_MS: '3000' }));
   const startup = diff.report.operations.find(({ kind }) => kind === 'startup');
-  expect(startup).toMatchObject({ A: { count: 1 }, change: 'unknown', part: { place: { line: lineOf('sleep(700)') } } });
+  expect(startup).toMatchObject({ A: { count: 1 }, change: 'unknown', part: { place: { line: lineOf('sleep(Number(WARM_MS') } } });
   expect(diff.report.headline).toMatch(/^The startup took .* instead of .* \(one sample\)\.$/);
   expect(diff.report.outputs).toMatchObject([/starting as/, /listening on/].map((text) => ({ folded: true, lines: { A: expect.stringMatching(text) } })));
   expect(textOf(diff)).not.toContain('listening on');
