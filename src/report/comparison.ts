@@ -26,7 +26,7 @@ export function describeComparison(runs: Runs, ignoredRules: readonly string[] =
 
   // That both runs had the same events says more than that their times agree.
   const hasOtherResult = otherResult !== null;
-  const leadsWithOperations = !hasOtherResult && summary !== null && (changes !== null || hasDiverged);
+  const leadsWithOperations = !hasOtherResult && summary !== null && (changes !== null || hasDiverged || operations.some(isNoise));
   const headline = leadsWithOperations ? summary : translateText(comparison.headline);
   const leading = leadsWithOperations ? 0 : countLeading(comparison, changes !== null);
   const missing = comparison.missing.map(translateText);
@@ -99,9 +99,13 @@ function describeCommands({ A, B }: OperationRow): string | null {
   return t('{0} instead of {1}', translateCount(after, 'command', 'commands'), formatCount(before));
 }
 
+function isNoise({ verdict }: OperationRow): boolean {
+  return verdict === 'noise';
+}
+
 /** Null unless an operation has enough samples to say so. */
 function describeNoChange(operations: readonly OperationRow[]): string | null {
   if (operations.some(failsInOneRun)) return null;
-  if (operations.some(({ verdict }) => verdict === 'noise')) return t('The times differ, but waiting for a CPU or the work of the tracer can explain that.');
+  if (operations.some(isNoise)) return t('The times differ, but waiting for a CPU or the work of the tracer can explain that.');
   return operations.some(({ verdict }) => verdict === 'same') ? t('No change of time stands out from the spread of the runs.') : null;
 }

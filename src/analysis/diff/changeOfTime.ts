@@ -16,22 +16,28 @@ export interface TimeSample {
 /** `noise`: the change is beyond the spread only with the noise of the samples. `few`: there are too few samples to tell. */
 export type TimeVerdict = 'faster' | 'slower' | 'same' | 'noise' | 'few';
 
+/** A change of the median must reach both. */
+interface Limit {
+  readonly share: number;
+  readonly ns: Nanoseconds;
+}
+
 /** With fewer, even samples that don't overlap at all miss {@link minDeviations}. */
 const minSamples = 5;
 /** Of the Mann-Whitney U statistic. Chance exceeds it less than once in a hundred comparisons. */
 const minDeviations = 2.6;
-const drift = { share: 0.1, ns: 1e6 };
+const drift: Limit = { share: 0.1, ns: 1e6 };
 /** Without a spread, only so large a change is worth a sentence. */
-const notable = { share: 0.2, ns: 100e6 };
+const notable: Limit = { share: 0.2, ns: 100e6 };
 /** The noise comes from samples of the operating system, so this share of it can be wrong. */
 const noiseError = 0.25;
 
 export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): TimeVerdict {
   if (Math.min(a.length, b.length) < minSamples) return 'few';
   const [inA, inB] = [sortedTimes(a), sortedTimes(b)];
-  const direction = directionBeyondSpread(inA, inB);
+  const direction = directionBeyondSpread(drift, inA, inB);
   if (direction === 0) return 'same';
-  if (direction !== directionBeyondSpread(sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
+  if (direction !== directionBeyondSpread(withDoubt(drift, a, b), sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
   if (direction > 0) return isRarelyChance(inA, inB) ? 'slower' : 'few';
   return isRarelyChance(inB, inA) ? 'faster' : 'few';
 }
@@ -42,10 +48,14 @@ export function isBeyondSpread(verdict: string): verdict is 'faster' | 'slower' 
 
 /** Whether the medians of few samples differ, and are far apart without their noise. */
 export function isNotable(a: readonly TimeSample[], b: readonly TimeSample[]): boolean {
-  const noiseOf = (samples: readonly TimeSample[]): Nanoseconds => percentileOf(Float64Array.from(samples, ({ noiseNs }) => noiseNs).sort(), 0.5);
-  const doubtNs = noiseError * Math.max(noiseOf(a), noiseOf(b));
-  const direction = directionBeyond({ ...notable, ns: notable.ns + doubtNs }, sortedOwnTimes(a), sortedOwnTimes(b));
+  const direction = directionBeyond(withDoubt(notable, a, b), sortedOwnTimes(a), sortedOwnTimes(b));
   return direction !== 0 && direction === directionBeyond({ ...drift, ns: notable.ns }, sortedTimes(a), sortedTimes(b));
+}
+
+/** The limit for times from which the noise was taken off. */
+function withDoubt(limit: Limit, a: readonly TimeSample[], b: readonly TimeSample[]): Limit {
+  const medians = [a, b].map((samples) => percentileOf(Float64Array.from(samples, ({ noiseNs }) => noiseNs).sort(), 0.5));
+  return { ...limit, ns: limit.ns + noiseError * Math.max(...medians) };
 }
 
 export function sortedTimes(samples: readonly TimeSample[]): Float64Array {
@@ -61,14 +71,14 @@ export function percentileOf(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
 }
 
-function directionBeyondSpread(a: Float64Array, b: Float64Array): number {
-  const direction = directionBeyond(drift, a, b);
+function directionBeyondSpread(limit: Limit, a: Float64Array, b: Float64Array): number {
+  const direction = directionBeyond(limit, a, b);
   const [short, long] = direction > 0 ? [a, b] : [b, a];
   return percentileOf(short, 0.75) < percentileOf(long, 0.25) ? direction : 0;
 }
 
 /** 1 if the median has grown by more than the limit, −1 if it has shrunk by more, and otherwise 0. */
-function directionBeyond(limit: { readonly share: number; readonly ns: Nanoseconds }, a: Float64Array, b: Float64Array): number {
+function directionBeyond(limit: Limit, a: Float64Array, b: Float64Array): number {
   const [beforeNs, afterNs] = [percentileOf(a, 0.5), percentileOf(b, 0.5)];
   const minNs = Math.max(limit.ns, limit.share * Math.min(beforeNs, afterNs));
   return Math.abs(afterNs - beforeNs) >= minNs ? Math.sign(afterNs - beforeNs) : 0;

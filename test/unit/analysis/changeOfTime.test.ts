@@ -26,6 +26,10 @@ describe('the verdict on a time', () => {
     expect(judgeTime(samples(around(100)), samples(around(150), 50))).toBe('noise');
   });
 
+  it('is "noise" if little remains of a change besides much noise', () => {
+    expect(judgeTime(samples(around(88, 0.1), 67), samples(around(42, 0.1), 25))).toBe('noise');
+  });
+
   it('finds a single sample notable only if it is far from the other one, and not by noise', () => {
     const pairs = [samples([3000]), samples([1150]), samples([3000], 1900)].map((after) => isNotable(samples([1000]), after));
     expect([...pairs, isNotable(samples([10]), samples([90]))]).toEqual([true, false, false, false]);

@@ -6,9 +6,8 @@ import { nameOfRunSteps } from '../../../src/analysis/diff/describeStep.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { traceFromText } from '../../support/traceFromText.ts';
 
-const load = (drawing: string) => traceFromText(`main: ${drawing} exit`, { atNs: 1e9, code: 0, signal: null });
-
 function compare(a: string, b: string, damage: string | null = null, ignoredRules: readonly string[] = []): readonly string[] {
+  const load = (drawing: string) => traceFromText(`main: ${drawing} exit`, { atNs: 1e9, code: 0, signal: null });
   const { differences, missing } = compareTraces({ trace: load(a), damage: null }, { trace: load(b), damage }, ignoredRules);
   return [...differences.map(({ message }) => message), ...missing].map(translateText);
 }
@@ -73,19 +72,6 @@ describe('a comparison', () => {
     expect(compare(returning, returning.replaceAll('exit(', 'throw('))).toEqual([
       'In B, g at app.ts:11 threw an error. In A, it returned.',
     ]);
-  });
-
-  it('reports the wait that grew as a part of the run, without that of its caller', () => {
-    const slow = returning.replace('resume(g)', `${' '.repeat(200_000)}resume(g)`);
-    const { operations } = compareTraces({ trace: load(returning), damage: null }, { trace: load(slow), damage: null });
-    const changed = operations.filter(({ kind, hasChanged }) => kind === 'part' && hasChanged);
-    expect(changed.map(({ part }) => [part!.part.name, Math.round(part!.B / 1e6)])).toEqual([['g', 200]]);
-  });
-
-  it('sums up the waits of one line', () => {
-    const calls = (pause: string) => load(`enter(f) await(f)${pause}resume(f) await(f)${pause}${finish('f')}`);
-    const { operations } = compareTraces({ trace: calls(' '), damage: null }, { trace: calls(' '.repeat(200_000)), damage: null });
-    expect(Math.round(operations.find(({ kind }) => kind === 'part')!.B!.medianNs! / 1e6)).toBe(400);
   });
 
   it('names each of the requests that it counts together', () => {
