@@ -29,7 +29,7 @@ function withoutAlignment(command: string, text: string): string {
 function withoutCpuWait(text: string): string {
   return text
     .replace(/, of which [\d.]+ m?s went into waiting for a CPU: .*(?=\.$)/m, '')
-    .replace(/^.+ waited [\d.]+ m?s for a CPU: [^]*?\.\n/m, '');
+    .replace(/^.+ waited [\d.]+ m?s for a CPU: [^.]*\.\n/m, '');
 }
 
 const tutorials = readdirSync(tutorialsFolder).filter((name) => name.endsWith('.md'));
