@@ -52,7 +52,8 @@ describe('check', () => {
   it('prints one JSON object whose evidence exists in the NDJSON export, and exits with 1 because of the error', async () => {
     const { folder, check } = await recordFailing();
     const { stdout, code } = await check('--json');
-    const { findings, ...report } = JSON.parse(stdout) as CheckReport;
+    // Only a busy machine gives the note.
+    const { findings, cpuNote: _, ...report } = JSON.parse(stdout) as CheckReport;
     expect(code).toBe(1);
     expect(report).toEqual({
       failedRequests: [],
@@ -63,11 +64,12 @@ describe('check', () => {
       extent: 'checked',
       headline: 'Unhandled rejection in save: TypeError: read-only <b>|',
       outcome: expect.stringMatching(/^Exit code 13 after .*\.$/),
+      time: expect.objectContaining({ of: 'run' }),
       criticalPath: expect.any(Array),
       whatIf: expect.any(Array),
       missing: [],
     });
-    expect(report.criticalPath[0]).toEqual({ what: 'started', name: 'app.mjs', place: null, ns: expect.any(Number) });
+    expect(report.criticalPath[0]).toEqual({ what: 'started', kind: 'start', name: 'app.mjs', place: null, ns: expect.any(Number) });
     const file = join(folder, 'app.mjs');
     expect(findings).toEqual([
       {

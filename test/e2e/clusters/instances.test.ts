@@ -165,7 +165,7 @@ it('the instances beyond the limit are refused in one sentence, and are no wrong
     cells[2001].tell(cells[0]);`;
   const { graph, trace } = await recordSource(source, ['--instances', 'Cell']);
   expect(arrowsOf(graph)).toEqual(['Cell 1999 -> Cell 0: tell', '? -> Cell 0: tell']);
-  expect((await runCliHere(cwd, 'info', trace)).stdout.match(/follows up to 2000/g)).toHaveLength(1);
+  expect((await runCliHere(cwd, 'info', trace)).stdout.match(/has rows for up to 2000/g)).toHaveLength(1);
 });
 
 it('--instances is refused at level watch', async () => {
