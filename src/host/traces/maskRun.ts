@@ -13,7 +13,7 @@ import { maskDescribedError } from '../../model/texts/errorMessages.ts';
 import { fingerprintFileName, lateMark } from '../../model/texts/fingerprints.ts';
 import { maskCommand, maskSecrets, type TextKind } from '../../model/texts/secrets.ts';
 import { openSource } from '../files/fileBytes.ts';
-import { createErrorRewriter, maskFailure } from './olderMessages.ts';
+import { createMessageRewriter } from './olderMessages.ts';
 import { rewriteTexts, type TextRewriter } from './rewriteTexts.ts';
 import { RunSecrets } from './runSecrets.ts';
 
@@ -58,12 +58,7 @@ export function maskOlderRun<Run extends RecordedRun>(run: Run): Run {
   const maskValue = (fields: readonly StoredValue[]): readonly StoredValue[] =>
     fields.map((field) => (typeof field === 'string' ? maskSecrets(field) : field));
   const maskFrame = (frame: Frame, at: number, frames: readonly Frame[]): Frame =>
-    rewriteFrame(frame, {
-      mask: maskSecrets,
-      maskValue,
-      maskRecord: maskFailure,
-      maskError: createErrorRewriter(frames.slice(at, at + 2)),
-    });
+    rewriteFrame(frame, { mask: maskSecrets, maskValue, ...createMessageRewriter(frames, at) });
   const threads = run.threads.map((thread) => ({ ...thread, frames: thread.frames.map(maskFrame) }));
   return {
     ...run,
@@ -80,7 +75,7 @@ function maskManifest(manifest: RunManifest): RunManifest {
   return {
     ...manifest,
     command: maskCommand(command),
-    ...(trigger && { trigger: { ...trigger, detail: maskDescribedError(trigger.detail) } }),
+    ...(trigger && { trigger: { ...trigger, detail: maskDescribedError(trigger.detail, { author: 'unknown' }) } }),
   };
 }
 

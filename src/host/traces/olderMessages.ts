@@ -1,38 +1,85 @@
 // Applies the rules for the messages of errors to a run whose tracer wrote every message.
 //
 // Such a run has a message in each observation `error`. The steps of the error follow it closely, so its frame and the next one show
-// whether it can belong to a failure. Such a message is masked, and any other one is left out.
+// whether it can belong to a failure. Such a message is masked, and any other one is left out. It also loses the input
+// that it repeats from an error in its frame or the previous one.
 
 import { markCode, ownerCodes } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, type ObservationKind, observationTypes } from '../../model/facts/observations.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { isOfPlatform, maskDescribedError, maskErrorMessage, maskQuotedInput } from '../../model/texts/errorMessages.ts';
+import {
+  type Author,
+  type ErrorMessage,
+  isOfPlatform,
+  maskDescribedError,
+  maskErrorMessage,
+  maskQuotedInput,
+  mayQuoteInput,
+} from '../../model/texts/errorMessages.ts';
 import { activityOutcomes, isAlarm } from '../../model/vocabulary.ts';
-import { op } from '../../model/wire/opcodes.ts';
+import { op, recordLayouts } from '../../model/wire/opcodes.ts';
 import { ignoredRecords, RecordReader } from '../../model/wire/readRecords.ts';
 import type { Records } from '../../model/wire/records.ts';
+import type { TextRewriter } from './rewriteTexts.ts';
 
 const textPosition = observationTypes.error.fields.names.indexOf('text');
+const namePosition = recordLayouts.activityEnd.fields.indexOf('text');
+/** Bounds the work for each message. */
+const maxEarlier = 32;
 const storedIds = { site: (id: number) => id, promise: (id: number) => id };
 
-/** Returns a function that rewrites the fields of each observation `error` in the first of these consecutive frames. */
-export function createErrorRewriter(frames: readonly Frame[]): (fields: readonly StoredValue[]) => readonly StoredValue[] {
+/** An error of the platform, or a command that has failed. */
+interface Quoting extends ErrorMessage {
+  readonly error: number;
+  readonly isAssertion: boolean;
+}
+
+/** Rewrites the messages in the frame at this position. Its neighbors are read only if it has one. */
+export function createMessageRewriter(frames: readonly Frame[], at: number): Pick<TextRewriter, 'maskError' | 'maskRecord'> {
   let unhandled: ReadonlySet<number> | undefined;
-  return (fields) => {
-    const { error, className, errorCode, text } = decode('error', fields);
-    if (text === '') return fields;
-    unhandled ??= findUnhandled(frames);
-    const author = isOfPlatform(className, errorCode) ? 'platform' : 'program';
-    return fields.with(textPosition, unhandled.has(error) ? maskErrorMessage({ text, author }) : '');
+  let quoting: readonly Quoting[] | undefined;
+  const findEarlier = (isWanted: (each: Quoting) => boolean): readonly ErrorMessage[] => {
+    quoting ??= findQuoting(frames.slice(Math.max(0, at - 1), at + 1));
+    return quoting.filter(isWanted).slice(-maxEarlier);
+  };
+  return {
+    maskError(fields) {
+      const { error, className, errorCode, text } = decode('error', fields);
+      if (text === '') return fields;
+      unhandled ??= findUnhandled(frames.slice(at, at + 2));
+      if (!unhandled.has(error)) return fields.with(textPosition, '');
+      const earlier = findEarlier((each) => each.error <= error);
+      return fields.with(textPosition, maskErrorMessage({ text, author: authorOf(className, errorCode), earlier }));
+    },
+    maskRecord(text, opcode, markKind, field) {
+      if (opcode === op.mark && isAlarm(markKind)) return maskDescribedError(text, { author: 'unknown', earlier: findEarlier(() => true) });
+      if (opcode !== op.activityEnd || text === '') return text;
+      // The detail can be the assertion of a test, whose values stay.
+      const earlier = field > namePosition ? findEarlier(({ isAssertion }) => !isAssertion) : [];
+      return maskQuotedInput({ text, author: 'program', earlier });
+    },
   };
 }
 
-/** Masks the message of an uncaught error or of a failed test. */
-export function maskFailure(text: string, opcode: number, markKind: number): string {
-  if (opcode === op.activityEnd) return maskQuotedInput({ text, author: 'program' });
-  return opcode === op.mark && isAlarm(markKind) ? maskDescribedError(text) : text;
+function authorOf(className: string, errorCode: string): Author {
+  return isOfPlatform(className, errorCode) ? 'platform' : 'unknown';
+}
+
+/** The errors whose input a later message may repeat, each text once. */
+function findQuoting(frames: readonly Frame[]): readonly Quoting[] {
+  const found = new Map<string, Quoting>();
+  readFrames(frames, {
+    ...ignoredRecords,
+    observation(_time, kind, _site, fields) {
+      if (kind !== observationTypes.error.code) return;
+      const { error, className, errorCode, text } = decode('error', fields);
+      const message = { text, author: authorOf(className, errorCode), error, isAssertion: errorCode === 'ERR_ASSERTION' };
+      if (mayQuoteInput(message) && !found.has(text)) found.set(text, message);
+    },
+  });
+  return [...found.values()];
 }
 
 /** The ids of the errors that may be the reason for a failure, or that a failed activity had while no other one was open. */
@@ -70,13 +117,17 @@ function findUnhandled(frames: readonly Frame[]): ReadonlySet<number> {
       if (kind === markCode.uncaughtException || kind === markCode.unhandledRejection) fail();
     },
   };
+  readFrames(frames, records);
+  return unhandled;
+}
+
+function readFrames(frames: readonly Frame[], records: Records): void {
   try {
     for (const { payload } of frames) new RecordReader().read(payload, records);
   } catch (error) {
     // The reader of the trace reports the damage.
     if (!(error instanceof TraceFormatError)) throw error;
   }
-  return unhandled;
 }
 
 function decode<Kind extends ObservationKind>(kind: Kind, fields: readonly StoredValue[]): FieldsOf<Kind> {

@@ -16,8 +16,8 @@ export interface TextRewriter {
   readonly maskValue: (fields: readonly StoredValue[]) => readonly StoredValue[];
   /** For the fields of the observation `error`, before `mask` gets them. */
   readonly maskError?: (fields: readonly StoredValue[]) => readonly StoredValue[];
-  /** For a text of any other record, before `mask` gets it. `markKind`: only for a mark. */
-  readonly maskRecord?: (text: string, opcode: number, markKind: number) => string;
+  /** For a text of any other record, before `mask` gets it. `markKind`: only for a mark. `field`: its position in the record. */
+  readonly maskRecord?: (text: string, opcode: number, markKind: number, field: number) => string;
 }
 
 /** Replaces the bytes from `start` up to the position of the reader. */
@@ -56,17 +56,18 @@ function rewriteRecord(input: ByteReader, rewriter: TextRewriter, replace: Repla
   const layout = layouts.get(stored);
   if (layout === undefined) throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `expected a record, found opcode ${stored}`);
   let lastByte: number | undefined;
-  const rewriteText = (): void => {
+  const rewriteText = (field: number): void => {
     const start = input.at;
     const text = input.text();
-    const shown = rewriter.maskRecord?.(text, layout.opcode, lastByte ?? -1) ?? text;
+    const shown = rewriter.maskRecord?.(text, layout.opcode, lastByte ?? -1, field) ?? text;
     const masked = maskRecordText(rewriter.mask, layout.opcode, shown, lastByte);
     if (masked !== text) replace(start, encodeText(masked));
   };
-  for (const type of layout.fields) {
-    if (type === 'text') rewriteText();
+  for (let field = 0; field < layout.fields.length; field++) {
+    const type = layout.fields[field]!;
+    if (type === 'text') rewriteText(field);
     else if (type === 'byte') lastByte = input.byte();
-    else if (type === 'sites') rewriteSites(input, rewriteText, stored === op.sourceFile);
+    else if (type === 'sites') rewriteSites(input, () => rewriteText(field), stored === op.sourceFile);
     else skip(input, type);
   }
 }

@@ -7,18 +7,24 @@
 //   cannot register "Ada" in "shop"      by the program  →   cannot register "***" in "shop"
 
 import { outlineCommand } from './commandOutline.ts';
-import { minSecretLength } from './fingerprints.ts';
+import { maskFields, maskValues, valuesIn } from './repeatedInput.ts';
 import { patterns } from './secretPatterns.ts';
 import { mask, maskMessage } from './secrets.ts';
 
-/** `test`: an assertion of a test, whose values stay readable. `program`: the user's code or a package. */
-export type Author = 'platform' | 'database' | 'test' | 'program';
+/**
+ * - `test`: an assertion of a test, whose values stay readable.
+ * - `program`: the user's code or a package.
+ * - `unknown`: any author of an older trace, which lacks the fields that a message can repeat. Such a message loses all its quotes.
+ */
+export type Author = 'platform' | 'database' | 'test' | 'program' | 'unknown';
 
 export interface ErrorMessage {
   readonly text: string;
   readonly author: Author;
   /** If a command has failed: where its command line ends in `text`. The child's error output follows it. */
   readonly commandEnd?: number;
+  /** The texts that its error holds beside the message, such as the `input` of an invalid URL. They are never recorded. */
+  readonly fields?: readonly string[];
   /** Recent messages whose input this one may repeat. */
   readonly earlier?: readonly ErrorMessage[];
 }
@@ -30,8 +36,6 @@ export interface SourceText {
   userSpells(word: string): boolean;
 }
 
-/** A shorter value is too likely to be something else as well. */
-const minRepeatedLength = 3;
 const failedCommand = 'Command failed: ';
 const textsWithoutInput: readonly string[] = [mask, 'undefined', 'null', '[object Object]'];
 const classesOfV8: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError', 'ReferenceError', 'URIError'];
@@ -55,19 +59,23 @@ export function maskErrorMessage(message: ErrorMessage, source: SourceText = unk
   return maskMessage(maskQuotedInput(message, source));
 }
 
-/** As {@link maskErrorMessage}, for a text such as `TypeError: message`, if nothing else is known about the error. */
-export function maskDescribedError(description: string): string {
+/** As {@link maskErrorMessage}, for a text such as `TypeError: message`. A class of V8 overrides the `assumed` author. */
+export function maskDescribedError(description: string, assumed: Omit<ErrorMessage, 'text'> = { author: 'program' }): string {
   const start = description.includes(': ') ? description.indexOf(': ') : 0;
   const className = description.slice(0, start);
-  if (!isOfPlatform(className, '')) return maskErrorMessage({ text: description, author: 'program' });
-  return `${className}: ${maskErrorMessage({ text: description.slice(start + ': '.length), author: 'platform' })}`;
+  if (!isOfPlatform(className, '')) return maskErrorMessage({ ...assumed, text: description });
+  return `${className}: ${maskErrorMessage({ ...assumed, text: description.slice(start + ': '.length), author: 'platform' })}`;
 }
 
 /** As {@link maskErrorMessage}, for a caller that masks secrets itself. */
 export function maskQuotedInput(message: ErrorMessage, source: SourceText = unknownSource): string {
   if (message.author === 'test') return message.text;
   let masked = maskOwnInput(message, source);
-  for (const earlier of message.earlier ?? []) if (earlier.text !== message.text) masked = maskRepeats(masked, earlier, source);
+  const others = message.earlier?.filter(({ text }) => text !== message.text) ?? [];
+  const isSpelled = (value: string): boolean => source !== unknownSource && source.spells(value);
+  // A field is recognized only as long as the values within it are not masked.
+  for (const { text, fields = [] } of others) masked = maskFields(masked, fields, (value) => text.includes(value) || isSpelled(value));
+  for (const earlier of others) masked = maskRepeats(masked, earlier, source);
   return masked;
 }
 
@@ -77,9 +85,11 @@ function maskOwnInput(message: ErrorMessage, words: SourceText): string {
   if (author === 'database') return maskDatabaseMessage(text, words);
 
   const masked = maskKnownPhrases(text);
-  if (author !== 'platform') return masked;
+  if (author !== 'platform' && author !== 'unknown') return masked;
   const isName = (word: string): boolean => textsWithoutInput.includes(word) || patterns.filePath.test(word) || words.spells(word);
-  const withoutBareInput = masked.replace(patterns.bareInput, (input) => (isName(input) ? input : mask));
+  const maskUnlessName = (input: string): string => (isName(input) ? input : mask);
+  const withoutBareInput = masked.replace(patterns.bareInput, maskUnlessName).replace(patterns.symbolDescription, maskUnlessName);
+  if (author === 'unknown') return maskDatabaseMessage(withoutBareInput, words);
   return maskQuoted(withoutBareInput, blankWords(withoutBareInput.replaceAll(patterns.parameterName, blank), isName));
 }
 
@@ -148,32 +158,9 @@ function maskRepeats(text: string, earlier: ErrorMessage, source: SourceText): s
   const masked = text.includes(earlier.text) ? text.replaceAll(earlier.text, () => maskOwnInput(earlier, source)) : text;
   // Searching the source takes longer than searching the text, so that comes last.
   const values = valuesIn(earlier.text, maskOwnInput(earlier, emptySource));
-  const repeated = values.filter((value) => masked.includes(value) && !source.spells(value));
+  // Without the source, a word is a name only if the earlier message keeps it.
+  const isName = (value: string): boolean =>
+    source === unknownSource ? maskOwnInput(earlier, source).includes(value) : source.spells(value);
+  const repeated = values.filter((value) => masked.includes(value) && !isName(value));
   return maskValues(masked, repeated);
-}
-
-/** The parts of `text` that `masked` hides, and the items of those that are lists. */
-function valuesIn(text: string, masked: string): readonly string[] {
-  const kept = masked.split(mask);
-  const values: string[] = [];
-  let start = text.indexOf(kept[0]!) + kept[0]!.length;
-  for (const following of kept.slice(1)) {
-    const found = following === '' ? -1 : text.indexOf(following, start);
-    const end = found < 0 ? text.length : found;
-    const value = text.slice(start, end);
-    values.push(value, ...value.split(patterns.itemSeparator));
-    start = end + following.length;
-  }
-  return values.filter((value) => value.length >= minRepeatedLength);
-}
-
-/** A short value within a longer word is something else. */
-function maskValues(text: string, values: readonly string[]): string {
-  let result = text;
-  for (const value of values) {
-    const whole = result;
-    const isInWord = (at: number): boolean => patterns.wordCharacter.test((whole[at - 1] ?? '') + (whole[at + value.length] ?? ''));
-    result = whole.replaceAll(value, (_, at: number) => (value.length < minSecretLength && isInWord(at) ? value : mask));
-  }
-  return result;
 }

@@ -44,6 +44,7 @@ type PatternName =
   | 'plainName'
   | 'filePath'
   | 'bareInput'
+  | 'symbolDescription'
   | 'receivedArgument'
   | 'jsonText'
   | 'jsonLetter'
@@ -144,6 +145,8 @@ const written: Record<PatternName, RegExp> = {
   /** Input that V8 or Node.js puts into a message without quotes. */
   bareInput:
     /(?<=^Cannot convert )[\s\S]+(?= to a BigInt)|(?<=^Invalid regular expression: \/)[\s\S]+(?=\/[a-z]{0,8}: )|(?<=^Iterator value )[\s\S]+(?= is not an entry)|(?<=^Cannot use 'in' operator to search for '[^']{0,200}' in )(?!undefined$|null$)[\s\S]+|(?<=^Failed to parse URL from |^Invalid URL: )(?!undefined)[\s\S]+|(?<=^(?:Invalid|Unknown) [\w -]{1,40}: )(?!undefined|["'`])\S+$/,
+  /** V8 prints any symbol in this form, with parentheses instead of quotes. Not a well-known one. */
+  symbolDescription: /(?<=\bSymbol\()(?!Symbol\.\w{1,30}\))(?:[\s\S]+(?=\))|[^)]+$)/,
   /** The argument that a function of Node.js has refused, unless the message names only its type. */
   receivedArgument:
     /(?<=\bReceived type \w{1,10} \()(?:[\s\S]*(?=\))|[\s\S]*)|(?<=(?:\bmust be [^\n]{0,300}|\bis invalid|\bis out of range)\. Received )(?!type |undefined|null|NaN|an instance of|function |-?\d{1,3}\b(?!_))[\s\S]+/,

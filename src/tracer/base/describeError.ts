@@ -11,6 +11,7 @@ import {
   mayQuoteInput,
   type SourceText,
 } from '../../model/texts/errorMessages.ts';
+import { textsInFields } from './errorFields.ts';
 import { isProxy } from './intrinsics.ts';
 import { util } from './nodeUtil.ts';
 import { dataProperty, isObject } from './properties.ts';
@@ -97,7 +98,7 @@ export function readMessages(error: unknown): readonly ErrorMessage[] {
   for (const link of chainOf(error).toReversed()) {
     const message = readMessage(link);
     messages.unshift({ ...message, earlier: recentMessages });
-    remember(message);
+    remember(withFields(message, link));
     const detail = dataProperty(link, 'detail');
     if (message.author === 'database' && typeof detail === 'string')
       remember({ text: copyStart(detail, maxReadLength), author: 'database' });
@@ -112,8 +113,17 @@ function readMessage(error: unknown): ErrorMessage {
   return commandEnd === undefined ? message : { ...message, commandEnd };
 }
 
+/** The error of a system call quotes only a path, but can hold the arguments of a command. What the message has, its own rules decide. */
+function withFields(message: ErrorMessage, error: unknown): ErrorMessage {
+  if (!mayQuoteInput(message) && dataProperty(error, 'syscall') === undefined) return message;
+  const fields = textsInFields(error).map((field) => copyStart(field, maxReadLength));
+  return { ...message, fields: fields.filter((field) => !message.text.includes(field)) };
+}
+
 function remember(message: ErrorMessage): void {
-  if (!mayQuoteInput(message) || recentMessages.some(({ text }) => text === message.text)) return;
+  const { text, fields = [] } = message;
+  const isSame = (other: ErrorMessage): boolean => other.text === text && fields.every((field) => other.fields?.includes(field));
+  if ((!mayQuoteInput(message) && fields.length === 0) || recentMessages.some(isSame)) return;
   recentMessages = [message, ...recentMessages.slice(0, maxRecentMessages - 1)];
 }
 

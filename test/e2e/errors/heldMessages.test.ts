@@ -74,3 +74,27 @@ it('an uncaught SuppressedError names both errors with their lines', async () =>
   expect([location.line, related[0].location.line]).toEqual([3, 2]);
   expect(translateText(related[0].message)).toBe('A disposer then threw RangeError: close failed');
 });
+
+it('a message loses the input that it repeats from the fields of an earlier error', async () => {
+  const source = `import { spawnSync } from 'node:child_process';
+    const input = (name) => ['my', name].join('');
+    const refuse = () => { throw Object.assign(new Error('bad JSON in table "users"'), { routine: 'parse', table: 'users', where: 'line 1: {"a":"' + input('row') + '",}', parameters: [input('value')] }); };
+    const wrap = (fail, describe) => { try { try { fail(); } catch (error) { throw new Error(describe(error)); } } catch {} };
+    wrap(() => new URL(input('address')), JSON.stringify);
+    wrap(() => new URL('"' + input('second') + '"'), JSON.stringify);
+    wrap(refuse, (error) => [error.message, error.where, error.parameters].join(' | '));
+    wrap(refuse, (error) => error.where.slice(0, -3));
+    wrap(() => { throw spawnSync('./absent', [input('argument')]).error; }, (error) => error.path + ' ' + error.spawnargs);
+    try { structuredClone(Symbol(input('symbol'))); } catch {}
+    process.exitCode = 1;`;
+  const { trace } = await recordSource('wraps.mjs', source);
+  expect(readFileSync(trace, 'latin1').match(/my(?:row|value|address|second|argument|symbol)/g)).toBeNull();
+  expect(textsIn(trace)).toEqual(
+    expect.arrayContaining([
+      'Error: {"code":"ERR_INVALID_URL","input":"***"}',
+      'Error: bad JSON in table "users" | *** | ***',
+      'Error: ./absent ***',
+      'DataCloneError: Symbol(***) could not be cloned.',
+    ]),
+  );
+});

@@ -66,6 +66,7 @@ it.each([
   [`Cannot find package '@scope/pg8' imported from /app/main.js`, 'platform'],
   [`Invalid package config '/app/package.json'`, 'platform'],
   ['"undefined" is not valid JSON', 'platform'],
+  ['null is not iterable (cannot read property Symbol(Symbol.iterator))', 'platform'],
   ['The "path" argument must be of type string. Received undefined', 'platform'],
   ['order "ada" not found', 'program'],
   [`'ada' !== 'grace'`, 'test'],
