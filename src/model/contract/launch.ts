@@ -99,7 +99,7 @@ export interface LaunchContract extends ChosenFields {
    * run.
    */
   readonly externalPipes?: readonly string[];
-  /** The descriptors of stdout and stderr that a traced parent has connected to pipes, from which it reads data. */
+  /** The descriptors of stdout and stderr that a traced parent reads as data, passes to another program or discards. */
   readonly dataDescriptors?: readonly number[];
   /** Set if the launcher has loaded the tracer into a running program. `launcher` and `program` are pids. */
   readonly attached?: { readonly launcher: number; readonly program: number; readonly usesLiveEdit: boolean };

@@ -22,6 +22,8 @@ export interface Launch {
   readonly segment?: SharedArrayBuffer;
   /** As in {@link WorkerLaunch}. */
   readonly givenStdio?: readonly StdioStream[];
+  /** As in {@link WorkerLaunch}. */
+  readonly dataStreams?: readonly number[];
 }
 
 /** Passed from a thread to the workers that it creates, as environment data under the key {@link launchVariable}. */
@@ -36,6 +38,8 @@ export interface WorkerLaunch {
   readonly segment?: SharedArrayBuffer;
   /** The standard streams of the worker that its creator handles itself (`stdin`, `stdout` and `stderr` options). */
   readonly givenStdio: readonly StdioStream[];
+  /** The descriptors of its stdout and stderr, if these carry data: see `DataPipes`. */
+  readonly dataStreams: readonly number[];
 }
 
 /** @returns undefined if this thread should not be traced, or already is. Never throws. */

@@ -15,6 +15,7 @@ import { dataProperty, getSymbolProperty } from '../base/properties.ts';
 import type { WorkerLaunch } from '../base/takeLaunch.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { createWorkerSegment } from '../recording/workerSegment.ts';
+import { dataPipesOf } from './dataPipes.ts';
 import type { Feature, Tracer } from './feature.ts';
 import { sharedBuffersOf } from './sharedMemory.ts';
 import { topicOf } from './topics.ts';
@@ -97,9 +98,10 @@ function createConstructor(tracer: Tracer): (original: Class, args: unknown[], n
     const handover = evaluated === undefined ? {} : { handover: evaluated.handover };
     const flag = memoryFlag === undefined ? {} : { memoryFlag };
     const givenStdio = requestedStdio(args[1]);
+    const stdio = { givenStdio, dataStreams: dataPipesOf(tracer).ofWorker(givenStdio) };
     const segment = createWorkerSegment();
     const shared = segment === undefined ? {} : { segment: segment.memory };
-    const launch: WorkerLaunch = { contract: contractText, parentThreadId: threadId, name, givenStdio, ...handover, ...flag, ...shared };
+    const launch: WorkerLaunch = { contract: contractText, parentThreadId: threadId, name, ...stdio, ...handover, ...flag, ...shared };
     // The constructor copies the environment data.
     setEnvironmentData(launchVariable, { ...launch });
     const time = recorder.now();
