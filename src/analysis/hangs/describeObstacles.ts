@@ -105,6 +105,16 @@ const traits: Readonly<Record<Obstacle['kind'], Traits>> = {
     message: (_name, ns) => translatableText('A request got no response for {0}, and this is the last handler that received it.', { ns }),
     suggestion: translatableText('End the response or call next() on every path, also after an error.'),
   },
+  leftRequest: {
+    rule: 'never-settled',
+    severity: 'information',
+    victims: victimsOfHandler,
+    message: (_name, ns) =>
+      translatableText('The client left after {0} without a response, and this is the last handler that received its request.', { ns }),
+    suggestion: translatableText(
+      'It is unknown whether a response would have followed. If the work goes on, stop it on the event "close" of the response.',
+    ),
+  },
 };
 
 /** `exited-early` takes those that kept a top-level `await` from ending. */

@@ -4,6 +4,7 @@ import type { ObstacleKind } from '../../model/facts/observations.ts';
 import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { closingLineOf, requestsOf } from '../abandoned/requestEnds.ts';
 import { timeByState } from '../account/threadStates.ts';
 import { threadHas } from '../coverage.ts';
 import { isWithinLimit } from '../cutSearches.ts';
@@ -15,8 +16,11 @@ import { isOverdue } from '../waitGraph/overdue.ts';
 
 /** The oldest of the obstacles of one kind, thread and site. */
 export interface Obstacle {
-  /** `unreadPart`: a write is stuck, because nothing reads a stream that its stream has emitted. The site is the listener. */
-  readonly kind: ObstacleKind | 'unreadPart';
+  /**
+   * `unreadPart`: a write is stuck, because nothing reads a stream that its stream has emitted. The site is the listener.
+   * `leftRequest`: the client of a request without a response has closed its connection.
+   */
+  readonly kind: ObstacleKind | 'unreadPart' | 'leftRequest';
   readonly thread: ThreadIndex;
   readonly source: SourceIndex;
   readonly fromNs: Nanoseconds;
@@ -51,6 +55,14 @@ function obstacleOf(trace: Trace, blocked: Blocked): Obstacle | null {
   const toNs = abandonedNs ?? seenUntil(trace, thread);
   const isLong = abandonedNs === null ? isOverdue(trace, thread, fromNs) : timeByState(trace, thread, fromNs, toNs).idle >= minPatienceNs;
   if (!isLong) return null;
+  if (hasClientLeft(trace, blocked)) return { kind: 'leftRequest', thread, source, fromNs, toNs, count: 1, requestNs };
   const listener = kind === 'stuckWrite' ? listenerOfUnreadPart(trace, blocked, toNs) : 0;
   return { kind: listener === 0 ? kind : 'unreadPart', thread, source: listener || source, fromNs, toNs, count: 1, requestNs };
+}
+
+/** The server can also have closed the connection. */
+function hasClientLeft(trace: Trace, { thread, abandonedNs, requestNs }: Blocked): boolean {
+  if (abandonedNs === null || requestNs === 0) return false;
+  const request = requestsOf(trace)[thread].find((span) => trace.spans.startNs.at(span) >= requestNs);
+  return request !== undefined && closingLineOf(trace, request) === null;
 }

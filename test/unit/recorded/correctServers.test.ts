@@ -49,6 +49,17 @@ it('a handler that responds after its client has left has not forgotten to respo
   expect(collectFindings(trace).map(({ rule }) => rule)).not.toContain('never-settled');
 });
 
+it.each([
+  ['request.destroy()', /^The client left after .* It is unknown whether/],
+  ['server.closeAllConnections()', /^A request got no response for .* End the response/],
+])('a request that %s ends before its response is said to be left only by its client', async (close, text) => {
+  const pause = (ms) => `await new Promise((resolve) => setTimeout(resolve, ${ms}));`;
+  const client = `request.on('error', () => {}); ${pause(3000)} ${close}; ${pause(500)} process.exit();`;
+  const trace = await traceOfServer('respondLater(response, 60_000);', client);
+  const { message, suggestion } = collectFindings(trace).find(({ rule }) => rule === 'never-settled');
+  expect(`${translateText(message)} ${translateText(suggestion)}`).toMatch(text);
+});
+
 it('a status that the code sends itself leads to that line, and not to an error handler', async () => {
   const [{ suggestion }] = collectFindings(await traceOfServer('response.writeHead(503).end();', awaitResponse));
   expect(translateText(suggestion)).toBe('Your code sends this status itself, at server.mjs:3. Check the condition that leads there.');
