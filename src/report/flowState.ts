@@ -2,7 +2,7 @@
 
 import { exactNameOf } from '../analysis/activities/exactName.ts';
 import { hasFailed } from '../analysis/activities/taskActivities.ts';
-import { sendsOf } from '../analysis/attribution/handoffs.ts';
+import { lastAttemptOf, sendsOf } from '../analysis/attribution/handoffs.ts';
 import { endOfActivity, extentOfFlow } from '../analysis/flows/flows.ts';
 import type { FlowPart } from '../analysis/flows/flowTree.ts';
 import { awaitsRetry, isCutOff, isUnfinished, timeSince, whyNoHandler } from '../analysis/flows/openParts.ts';
@@ -13,15 +13,20 @@ import { runOf } from '../model/trace/runs.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
-import { resultOf, titleOfSend } from './flowParts.ts';
+import { resultOf, titleOfActivity, titleOfSend } from './flowParts.ts';
 
-/** The result of its first activity, unless a part has failed for good or not ended. */
+/** The title of its first activity. A job with further attempts has no number, because the flow stands for all of them. */
+export function titleOfFlow(trace: Trace, span: SpanIndex): string {
+  return lastAttemptOf(trace, span) === span ? titleOfActivity(trace, span, false) : exactNameOf(trace, span);
+}
+
+/** The result of its first activity or of that job's last attempt, unless a part has failed for good or not ended. */
 export function resultOfFlow(trace: Trace, span: SpanIndex): string {
   const extent = extentOfFlow(trace, span);
   if (trace.spans.kind[span] === spanCode.test) return resultOf(trace, span);
   if (extent.hasFailed) return hasFailed(trace, span) ? resultOf(trace, span) : t('failed');
   if (extent.isUnfinished) return t('unfinished');
-  return extent.isQueued ? t('queued') : resultOf(trace, span);
+  return extent.isQueued ? t('queued') : resultOf(trace, lastAttemptOf(trace, span));
 }
 
 /** For a flow whose parts are not shown. Empty if all of them succeeded. */

@@ -24,7 +24,7 @@ import {
   titleOfSend,
   whereOf,
 } from '../../report/flowParts.ts';
-import { describeCutOff, remarksOnFlow, resultOfFlow } from '../../report/flowState.ts';
+import { describeCutOff, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
 import { cutEnd, printable, widthOf } from '../terminal/printable.ts';
@@ -92,7 +92,7 @@ function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
     quote(lineToQuote(activities.flatMap((each) => outputOfActivity(trace, each)))),
   ];
   return [
-    `${titleOfActivity(trace, span, false)}${further.length === 0 ? '' : ` +${formatCount(further.length)}`}`,
+    `${titleOfFlow(trace, span)}${further.length === 0 ? '' : ` +${formatCount(further.length)}`}`,
     whereOf(trace, span),
     resultOfFlow(trace, span),
     formatDuration(durationOfFlow(trace, span)),

@@ -36,7 +36,7 @@ import {
   waitOfSend,
   whereOf,
 } from '../../report/flowParts.ts';
-import { describeCutOff, remarksOnFlow, resultOfFlow } from '../../report/flowState.ts';
+import { describeCutOff, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { captionOf } from '../activities/captionOf.ts';
@@ -83,7 +83,7 @@ export function withFlow(index: TraceIndex, lane: ItemRow, span: SpanIndex, work
   const text = [...remarksOnFlow(trace, span), caption.text].filter(Boolean).join(' · ');
   return {
     ...row,
-    label: `${titleOfActivity(trace, span, false)}${further === 0 ? '' : ` +${formatCount(further)}`}`,
+    label: `${titleOfFlow(trace, span)}${further === 0 ? '' : ` +${formatCount(further)}`}`,
     facts: formatDuration(durationOfFlow(trace, span)),
     result: { text: resultOfFlow(trace, span), isFailure: hasFailed, isRefusal: isOpen },
     caption: { ...caption, text, lines: [...(caption.lines ?? []), ...rest] },

@@ -37,6 +37,8 @@ const libraries: Record<string, Library> = {
       unstorable: exhaustion,
       expiry: recovery,
       postponed: ['skipped', 'succeeded'],
+      manual: failure,
+      completed: success,
       parent: failure,
       replaced: [],
       replacing: success,
@@ -53,6 +55,7 @@ const libraries: Record<string, Library> = {
     cases: {
       ...common,
       ...{ expiry: failure, manual: failure, committed: success, aborted: failure },
+      ...{ completed: success, ownDatabase: success, rolledBack: failure },
       ...{ kept: success, dropped: failure, repeated: recovery, flow: success, upsert: success, twice: success },
     },
     expiries: 1,

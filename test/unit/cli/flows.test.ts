@@ -152,6 +152,15 @@ describe('a flow', () => {
   });
 });
 
+it.each(['retried', 'skipped'] as const)('the list has the last outcome of a job whose first attempt was %s', (outcome) => {
+  const attempts = [
+    { takes: [1], atMs: 10, outcome },
+    { takes: [1], atMs: 20, attempt: 2 },
+  ];
+  const trace = traceOfFlows([], attempts);
+  expect(flowList(trace, findFlows(trace, undefined), style)[1]).toMatch(/^pay\/charge \+1 +worker +done/);
+});
+
 describe('a flow that has not ended', () => {
   const post = (id, more = {}) => ({ request: `POST /${id}`, atMs: id * 10, sends: [id], ...more });
   const trace = traceOfFlows(
@@ -301,6 +310,6 @@ describe('a job without a known sender', () => {
   });
 
   it('has a lane, on which a worker without HTTP opens', () => {
-    expect(lanesOf(trace).map(({ label }) => label)).toEqual(['pay/charge, attempt 1 +1', 'pay/charge']);
+    expect(lanesOf(trace).map(({ label }) => label)).toEqual(['pay/charge +1', 'pay/charge']);
   });
 });

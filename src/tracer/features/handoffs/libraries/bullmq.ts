@@ -3,6 +3,7 @@
 import { dataProperty } from '../../../base/properties.ts';
 import { makeRoom } from '../../../base/refusals.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
+import type { Handling } from '../handling.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Delivery, Id } from '../items.ts';
 import type { Library } from '../library.ts';
@@ -34,9 +35,17 @@ interface Job {
   readonly opts: { readonly jobId?: unknown; readonly deduplication?: unknown; readonly debounce?: unknown };
 }
 
+interface Verdict {
+  readonly hasFailed: boolean;
+  readonly error?: unknown;
+}
+
+const jobFile = /\/classes\/job\.js$/;
 const workerFile = /\/classes\/worker\.js$/;
 /** The jobs whose result or error the worker has started to store. */
 const moved = new WeakSet<Job>();
+/** What a handler has last asked to store for its own job. */
+const ownVerdicts = new WeakMap<Job, Verdict>();
 /** The queues and ids of the jobs that this thread has added, and that can have duplicates. */
 const addedIds = new Map<string, true>();
 const maxAddedIds = 1000;
@@ -102,6 +111,18 @@ export const bullmq: Library = {
       call: /job\.moveToFailed/,
       values: 'this, job',
       start: (handoffs, [worker, job]: [Queue, Job], [error]: [unknown]) => observeFailure(handoffs, worker, job, error),
+    },
+    {
+      file: jobFile,
+      inside: /moveToCompleted/,
+      values: 'this',
+      start: (_, [job]: [Job]) => noteOwnVerdict(job, { hasFailed: false }),
+    },
+    {
+      file: jobFile,
+      inside: /moveToFailed/,
+      values: 'this, arguments[0]',
+      start: (_, [job, error]: [Job, unknown]) => noteOwnVerdict(job, { hasFailed: true, error }),
     },
     {
       file: workerFile,
@@ -179,7 +200,8 @@ function observeDecision(handoffs: Handoffs, worker: Queue, job: Job): CallObser
   return {
     returned() {
       const handling = moved.has(job) ? undefined : handoffs.find(worker, job);
-      if ((worker.backend ?? worker.connection)?.closing) handling?.leaveUnsettled();
+      if (job.finishedOn) settleFinished(job, handling);
+      else if ((worker.backend ?? worker.connection)?.closing) handling?.leaveUnsettled();
       else handling?.settle('skipped');
     },
   };
@@ -193,8 +215,19 @@ function observeFailure(handoffs: Handoffs, worker: Queue, job: Job, error: unkn
   return {
     fulfilled: () => handling.settle(job.finishedOn ? 'failed' : 'retried', error),
     // The worker has lost its lock, so the job stalls and is taken again. Or the handler has finished the job by itself.
-    rejected: () => (job.finishedOn ? handling.leaveUnsettled() : handling.settle('retried', error)),
+    rejected: () => (job.finishedOn ? settleFinished(job, handling) : handling.settle('retried', ownVerdicts.get(job)?.error ?? error)),
   };
+}
+
+function noteOwnVerdict(job: Job, verdict: Verdict): void {
+  if (!moved.has(job) && !job.finishedOn) ownVerdicts.set(job, verdict);
+}
+
+/** For a job that has finished without the worker. */
+function settleFinished(job: Job, handling: Handling | undefined): void {
+  const own = ownVerdicts.get(job);
+  if (own === undefined) handling?.settle('unknown');
+  else handling?.settle(own.hasFailed ? 'failed' : 'succeeded', own.error);
 }
 
 function idOf({ queueQualifiedName, id, timestamp }: Job): Id {

@@ -15,6 +15,7 @@ import {
   type Job,
   type Manager,
   observeCompletion,
+  observeFailure,
   startAttempts,
 } from './pgBossAttempts.ts';
 
@@ -150,8 +151,16 @@ export const pgBoss: Library = {
       inside: /complete/,
       call: /this\.#telemetry\.settle/,
       isOptional: true,
-      values: 'this, id',
-      start: (_, [manager, jobs]: [Manager, unknown]) => observeCompletion(manager, jobs, true),
+      values: 'this, id, options',
+      start: (_, [manager, jobs, options]: [Manager, unknown, unknown]) =>
+        observeCompletion(manager, jobs, dataProperty(options, 'db') !== undefined),
+    },
+    {
+      file,
+      inside: handling,
+      call: /this\.fail/,
+      values: `this, ${takenJobs}`,
+      start: (_, [manager, jobs]: [Manager, unknown]) => observeFailure(manager, jobs),
     },
     {
       file,

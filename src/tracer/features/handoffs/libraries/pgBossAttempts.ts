@@ -39,6 +39,8 @@ interface Attempt {
   /** Without `includeMetadata`, only the limit of its queue is known. */
   readonly hasRetriesLeft: boolean;
   isCompleted: boolean;
+  /** Set while the worker fails it. The response then shows whether the job was still active. */
+  failing?: { readonly outcome: ActivityOutcome; readonly error?: unknown };
 }
 
 /** By manager and by id: the attempts without a verdict. */
@@ -80,8 +82,34 @@ export function failAttempts(manager: Manager, jobs: unknown, error: unknown, is
   for (const attempt of findAttempts(manager, jobs)) {
     makeRoom(failures, maxFailures, null);
     failures.set(attempt.id, (failures.get(attempt.id) ?? 0) + 1);
-    settle(manager, attempt, attempt.hasRetriesLeft && !isFinal ? 'retried' : 'failed', error);
+    const outcome = attempt.hasRetriesLeft && !isFinal ? 'retried' : 'failed';
+    if (attempt.failing === undefined) settle(manager, attempt, outcome, error);
+    else attempt.failing = { outcome, error };
   }
+}
+
+/** Observes the call with which a worker fails its jobs. That leaves a job as it is if its handler has completed it. */
+export function observeFailure(manager: Manager, jobs: unknown): CallObserver {
+  const attempts = findAttempts(manager, jobs);
+  for (const attempt of attempts) attempt.failing = { outcome: 'unknown' };
+  const settleAll = (hasFailed: (attempt: Attempt) => boolean): void => {
+    for (const attempt of attempts) {
+      const { outcome, error } = attempt.failing!;
+      if (hasFailed(attempt)) settle(manager, attempt, outcome, error);
+      else settle(manager, attempt, attempt.isCompleted ? 'succeeded' : 'unknown');
+    }
+  };
+  return {
+    fulfilled: (response: Completion | undefined) => settleAll(changesIn(response, attempts.length)),
+    rejected: () => settleAll(() => true),
+  };
+}
+
+/** Returns whether a call for `count` attempts has changed the job of one of them. */
+function changesIn(response: Completion | undefined, count: number): (attempt: Attempt) => boolean {
+  const hasAll = (response?.affected ?? response?.updated ?? 0) >= count;
+  const settled = new Set(response?.settled);
+  return ({ id }) => hasAll || settled.has(id);
 }
 
 /** Observes a call that completes jobs. Within a transaction, a failure can still follow, so only its commit settles them. */
@@ -89,9 +117,8 @@ export function observeCompletion(manager: Manager, jobs: unknown, isInTransacti
   const attempts = findAttempts(manager, jobs);
   return {
     fulfilled(response: Completion | undefined) {
-      const hasAll = (response?.affected ?? response?.updated ?? 0) >= attempts.length;
-      const settled = new Set(response?.settled);
-      for (const attempt of attempts) attempt.isCompleted ||= hasAll || settled.has(attempt.id);
+      const isChanged = changesIn(response, attempts.length);
+      for (const attempt of attempts) attempt.isCompleted ||= isChanged(attempt);
       if (!isInTransaction) commitAttempts(manager, jobs);
     },
   };
@@ -103,7 +130,9 @@ export function commitAttempts(manager: Manager, jobs: unknown): void {
 }
 
 function settle(manager: Manager, attempt: Attempt, outcome: ActivityOutcome, error?: unknown): void {
-  open.get(manager)!.delete(attempt.id);
+  const attempts = open.get(manager)!;
+  // The next attempt can start before the response to a failure arrives.
+  if (attempts.get(attempt.id) === attempt) attempts.delete(attempt.id);
   attempt.handling.settleItem(attempt.item, outcome, error);
 }
 

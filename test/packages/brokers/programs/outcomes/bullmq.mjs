@@ -17,6 +17,11 @@ const handlers = {
   unstorable: () => 1n,
   child: () => Promise.reject(new Error('no')),
   expiry: (job, isFirst) => isFirst && redis.del(`bull:cases:${job.id}:lock`),
+  manual: (job, _, token) => job.moveToFailed(new Refused('by hand'), token),
+  async completed(job, _, token) {
+    await job.moveToCompleted('early', token, false);
+    throw new Error('too late');
+  },
   async postponed(job, isFirst, token) {
     if (!isFirst) return;
     await job.moveToDelayed(Date.now() + 10, token);
@@ -33,7 +38,9 @@ const children = [{ name: 'child', queueName: 'parts', opts: { failParentOnFailu
 const addOnce = (name) => queue.add(name, {}, { deduplication: { id: name } });
 const replaced = Promise.withResolvers();
 const jobs = await sendCases({
-  ...each(['success', 'error', 'final', 'unstorable', 'expiry', 'postponed'], (name) => queue.add(name, {}, { attempts: 2 })),
+  ...each(['success', 'error', 'final', 'unstorable', 'expiry', 'postponed', 'manual', 'completed'], (name) =>
+    queue.add(name, {}, { attempts: 2 }),
+  ),
   parent: async (name) => (await new FlowProducer({ connection }).add({ name, queueName: 'cases', children })).job,
   // A job is told from its duplicate by the millisecond of its creation.
   twice: (name) =>

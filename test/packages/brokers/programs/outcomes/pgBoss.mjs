@@ -6,6 +6,7 @@ import { each, host, ports, report, sendCases, until, verdictsOf } from './cases
 
 const boss = await new PgBoss({ host, port: ports.postgres, user: 'postgres', supervise: false, schedule: false }).start();
 const statuses = { kept: 'completed', dropped: 'deadletter' };
+const throwLate = () => Promise.reject(new Error('too late'));
 /** By queue: its limit of retries, the options of its worker, and its handler. */
 const queues = {
   success: [0, {}, async () => {}],
@@ -13,6 +14,9 @@ const queues = {
   final: [3, {}, () => Promise.reject(new Error('no'))],
   expiry: [0, {}, ([job]) => once(job.signal, 'abort').then(() => new Promise(setImmediate))],
   manual: [0, {}, ([job]) => boss.fail(job.name, job.id)],
+  completed: [0, {}, ([job]) => boss.complete(job.name, job.id).then(throwLate)],
+  ownDatabase: [0, {}, ([job]) => boss.complete(job.name, job.id, null, { db: boss.getDb() }).then(throwLate)],
+  rolledBack: [0, { transactional: true }, ([job], db) => boss.complete(job.name, job.id, null, { db }).then(throwLate)],
   committed: [0, { transactional: true }, async () => {}],
   aborted: [0, { transactional: true }, (_, db) => db.executeSql('SELECT 1 / 0').catch(() => {})],
   batch: [
