@@ -15,13 +15,14 @@ import { wakerOf } from '../blocks/waitCauses.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { exitCallOf } from '../exitCalls.ts';
 import { stopsHandledBy } from '../handles/handledStop.ts';
+import { closingLineOf } from '../hangs/closingLine.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Closing, closedResources, requestOf, unnamed } from './closedResources.ts';
 import { isEffect, type Operation, operationsOf } from './effects.ts';
 import { awaitedBy, isCleanupWait, isWaitFor } from './followWork.ts';
 import { findRefusedUses } from './refusedUses.ts';
-import { closingLineOf, requestsOf, workOfRequest } from './requestEnds.ts';
+import { requestsOf, workOfRequest } from './requestEnds.ts';
 import { childrenOf, isCall, isPendingAt, spansOf, waitFrom } from './taskFacts.ts';
 
 export interface Shutdown {

@@ -12,8 +12,7 @@ import { startedSpansOf } from '../attribution/startedSpans.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
 import { stageOfCall } from '../calls/callParts.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
-import { observationsOf } from '../observations.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
+import { closingLineOf } from '../hangs/closingLine.ts';
 import { spansByThread } from '../spansByThread.ts';
 import type { GiveUp } from './giveUp.ts';
 import { isCall, isPendingAt, waitFrom } from './taskFacts.ts';
@@ -62,19 +61,6 @@ function relayedCalls(trace: Trace, request: SpanIndex, atNs: Nanoseconds): read
   return own.filter(
     (span) => kind[span] === spanCode.outgoing && endNs.at(span) > atNs && stageOfCall(trace, span, atNs)?.stage === 'answered',
   );
-}
-
-const closings = oncePerTrace(
-  (trace) =>
-    new Map(
-      observationsOf(trace, 'connectionClosed').map((row) => [pointOfThread(trace, trace.tasks.thread[row.task], row.timeNs)?.block, row]),
-    ),
-);
-
-/** The line with which the server has closed the connection of a request, which can be 0. Null if the client has closed it. */
-export function closingLineOf(trace: Trace, request: SpanIndex): number | null {
-  const block = pointOfThread(trace, trace.spans.thread[request], trace.spans.endNs.at(request))?.block;
-  return block === undefined ? null : (closings(trace).get(block)?.source ?? null);
 }
 
 /** The outermost calls, reactions and timers that are pending for a request at a time. */

@@ -4,8 +4,8 @@ import type { ObstacleKind } from '../../model/facts/observations.ts';
 import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { closingLineOf, requestsOf } from '../abandoned/requestEnds.ts';
 import { timeByState } from '../account/threadStates.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
 import { threadHas } from '../coverage.ts';
 import { isWithinLimit } from '../cutSearches.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
@@ -13,6 +13,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Blocked, blockedThingsOf, listenerOfUnreadPart } from '../things/blockedThings.ts';
 import { reachesEnd, seenUntil } from '../traceEnd.ts';
 import { isOverdue } from '../waitGraph/overdue.ts';
+import { closingLineOf } from './closingLine.ts';
 
 /** The oldest of the obstacles of one kind, thread and site. */
 export interface Obstacle {
@@ -63,6 +64,6 @@ function obstacleOf(trace: Trace, blocked: Blocked): Obstacle | null {
 /** The server can also have closed the connection. */
 function hasClientLeft(trace: Trace, { thread, abandonedNs, requestNs }: Blocked): boolean {
   if (abandonedNs === null || requestNs === 0) return false;
-  const request = requestsOf(trace)[thread].find((span) => trace.spans.startNs.at(span) >= requestNs);
+  const request = activitiesOf(trace)[thread].find((span) => trace.spans.startNs.at(span) >= requestNs);
   return request !== undefined && closingLineOf(trace, request) === null;
 }
