@@ -121,11 +121,7 @@ export function titleOfDifferences({ differences, leading, omitted }: Comparison
 
 export function titleOfFolded(folded: readonly Pick<ShownDifference, 'count'>[]): string {
   const count = sumOf(folded, (lines) => lines.count);
-  return translateCount(
-    count,
-    'printed line differs only in a timestamp, a pid or a port',
-    'printed lines differ only in a timestamp, a pid or a port',
-  );
+  return translateCount(count, 'printed line differs only in a time, pid or port', 'printed lines differ only in a time, pid or port');
 }
 
 /** The message of a finding is about all of its occurrences, so a factor beside it would count them twice. */

@@ -46,7 +46,7 @@ const maxExplained = 20;
 
 /** The changes beyond the spread first, then the other changes, and then the rest. Within each group, the largest change of the median first. */
 export function compareOperations(runs: Runs): readonly ComparedOperation[] {
-  const judged = withoutRepeatedChanges(pairOperations(runs).map(judge));
+  const judged = withoutRepeatedChanges(withoutSteadyParts(pairOperations(runs).map(judge)));
   judged.sort((one, other) => groupOf(one) - groupOf(other) || Math.abs(growthOf(other)) - Math.abs(growthOf(one)));
   return judged.map(({ pair, ...operation }, at) => {
     if (operation.kind === 'part') return { ...operation, part: ownPartOf(pair) };
@@ -85,6 +85,12 @@ function judge(pair: Pair): Judged {
   const hasOtherTime = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(pair.A!.samples, pair.B!.samples));
   const hasOtherCommands = typeof A?.commands === 'number' && typeof B?.commands === 'number' && A.commands !== B.commands;
   return { pair, kind, name, A, B, verdict, hasOtherTime, hasChanged: hasOtherTime || hasOtherCommands };
+}
+
+/** A script that serves requests or jobs is explained by these, so its parts are only listed if they have changed. */
+function withoutSteadyParts(judged: readonly Judged[]): readonly Judged[] {
+  const hasActivities = judged.some(({ name }) => name !== '');
+  return hasActivities ? judged.filter(({ kind, hasOtherTime }) => kind !== 'part' || hasOtherTime) : judged;
 }
 
 /** A script and its parts contain the time and the commands of its other operations, so they would repeat their changes. */

@@ -17,7 +17,7 @@ interface Entry {
 /** A run that continues is compared again. That must not slow down the program whose times it compares. */
 const pause = { minMs: 3000, factor: 30 };
 /** The size of a run that continues says little about its records, so this ends the comparisons of a large one. */
-const maxLiveCostMs = 2000;
+const maxLiveCostMs = 5000;
 
 export class BackgroundComparisons implements TimeChanges, vscode.Disposable {
   readonly #context: vscode.ExtensionContext;

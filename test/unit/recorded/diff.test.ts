@@ -44,7 +44,7 @@ it('diff ignores folders, process ids, ports, timestamps and moved lines, but no
   const [first, moved, changed] = await recordAll(client, `\n\n${client}`, edited);
   expect(await runCliHere(makeFolder(), 'diff', first, moved)).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/^Both runs had the same events.*\n1 printed line differs only in a timestamp/s),
+    stdout: expect.stringMatching(/^Both runs had the same events.*\n1 printed line differs only in a time/s),
   });
   expect(createDiffReport(first, moved)).toMatchObject({
     differences: [],
