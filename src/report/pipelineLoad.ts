@@ -1,6 +1,7 @@
 // Says which stage of a pipeline of streams was busy, idle, or held up by the next one.
 
-import { longestPipelineOf, type Stage } from '../analysis/workload/pipelines.ts';
+import { longestPipelineOf } from '../analysis/workload/pipelines.ts';
+import type { Stage } from '../analysis/workload/stageTime.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { ShareRow, Workload } from '../protocol/workload.ts';

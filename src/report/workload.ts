@@ -6,7 +6,7 @@ import { traceHas } from '../analysis/coverage.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { type Pool, poolsOf } from '../analysis/workload/pools.ts';
 import { answeredRequests, type RequestTime, rangeOfSpans } from '../analysis/workload/requestTime.ts';
-import { busyShare, loadOfThread, type ThreadLoad } from '../analysis/workload/threadLoad.ts';
+import { busyShare, loadOfThread, loadOfWorker, type ThreadLoad } from '../analysis/workload/threadLoad.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
 import { servedKinds } from '../model/codes.ts';
 import { isSimulated } from '../model/stored/machine.ts';
@@ -138,15 +138,18 @@ function loadWhileAlive(trace: Trace, thread: ThreadIndex, range: TimeRange): Th
 
 /** A worker that has ended early counts as idle from then on. */
 function describePool(trace: Trace, pool: Pool): Workload {
-  const loads = pool.workers.map((worker) => loadOfThread(trace, worker, pool)).sort((a, b) => b.busyNs - a.busyNs);
+  const loads = pool.workers.map((worker) => loadOfWorker(trace, worker, pool)).sort((a, b) => b.busyNs - a.busyNs);
   const duration = formatDuration(lengthOf(pool));
   const summary = t(
-    'In the {0} from the first job to the last, the {1} workers were busy between {2} ({3}) and {4} ({5}) of the time.',
+    'In the {0} from the first job to the last, the {1} workers were occupied between {2} ({3}) and {4} ({5}) of the time.',
     duration,
     formatCount(loads.length),
     ...[loads.at(-1)!, loads[0]].flatMap((load) => [formatPercent(busyShare(load)), threadName(trace, load.thread)]),
   );
-  return { summary, tables: [threadTable(trace, loads, t('{0}, from the first job to the last', duration))] };
+  return {
+    summary,
+    tables: [{ ...threadTable(trace, loads, t('{0}, from the first job to the last', duration)), title: t('Occupied workers') }],
+  };
 }
 
 function threadTable(trace: Trace, loads: readonly ThreadLoad[], total: string): ShareTable {

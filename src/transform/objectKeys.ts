@@ -25,7 +25,7 @@ function objectOf(path: Path): Path | undefined {
 
 function keyOf(object: Path, source: string): string {
   const consumer = consumerOf(object);
-  const isWrapped = is(consumer.node, 'CallExpression');
+  const isWrapped = is(consumer.node, 'CallExpression', 'NewExpression');
   const { node: holder } = isWrapped ? consumerOf(consumer) : consumer;
   const isNamed = is(holder, 'ObjectProperty') || (isWrapped && is(holder, 'VariableDeclarator'));
   return isNamed ? assignedName(holder, source) : anonymous;

@@ -1,11 +1,12 @@
 // Finds how long a job or a message waited for its handler, and what its consumers did meanwhile.
 
-import { activityCode } from '../../model/codes.ts';
+import { activityCode, transportCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import type { HandoffKind } from '../../model/kinds/handoffKinds.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
@@ -35,6 +36,19 @@ interface Consumers {
 function hasQueue(kind: HandoffKind): boolean {
   return kind !== 'rpc' && kind !== 'event';
 }
+
+/** The job or message that a library has taken from its queue at a receive; undefined for any other event. */
+export function queuedJobAt(trace: Trace, receive: EventIndex): Observation<'handoffReceived'> | undefined {
+  const { detail, task, timeNs } = trace.events;
+  return detail[receive] === transportCode.broker ? queuedJobsOf(trace).get(`${task[receive]} ${timeNs.at(receive)}`) : undefined;
+}
+
+const queuedJobsOf = oncePerTrace((trace) => {
+  const received = activitiesOf(trace).flatMap((own) =>
+    own.flatMap((span) => causesOfActivity(trace, span).map((cause) => cause.received)),
+  );
+  return new Map(received.filter(({ handoff }) => hasQueue(handoff)).map((fact) => [`${fact.task} ${fact.timeNs}`, fact]));
+});
 
 /** Null if unknown. `send`: for a batch, the item whose wait is wanted. The default is its earliest one. */
 export function queueWaitOf(trace: Trace, span: SpanIndex, send?: Send): QueueWait | null {

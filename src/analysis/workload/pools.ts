@@ -2,7 +2,7 @@
 
 import { transportCode } from '../../model/codes.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { hasTests, opensInMessages } from '../nodes/aboutMessages.ts';
@@ -37,11 +37,20 @@ export const poolsOf: (trace: Trace) => readonly Pool[] = oncePerMatching((trace
   });
 });
 
-/** By the threads that have received a message from their creator. */
-function exchangesWithCreators(trace: Trace): ReadonlyMap<ThreadIndex, Exchange> {
-  const { messages, events, threads } = trace;
+/** A message between a thread and its creator. */
+interface PoolMessage {
+  readonly worker: ThreadIndex;
+  /** Whether it goes to the worker. */
+  readonly isJob: boolean;
+  readonly send: EventIndex;
+  readonly receive: EventIndex;
+}
+
+/** O(messages). */
+export const poolMessagesOf: (trace: Trace) => readonly PoolMessage[] = oncePerMatching((trace) => {
+  const { messages, threads } = trace;
   const isOfTool = findToolMessages(trace);
-  const exchanges = new Map<ThreadIndex, Exchange>();
+  const found: PoolMessage[] = [];
   for (let row = 0; row < messages.count; row++) {
     const send = messages.send[row];
     const receive = messages.receive[row];
@@ -49,12 +58,20 @@ function exchangesWithCreators(trace: Trace): ReadonlyMap<ThreadIndex, Exchange>
     const from = threadOfEvent(trace, send);
     const to = threadOfEvent(trace, receive);
     const isJob = threads[to].creator === from;
-    if (!isJob && threads[from].creator !== to) continue;
-    const atNs = events.timeNs.at(isJob ? receive : send);
-    const exchange = exchanges.get(isJob ? to : from) ?? { firstJobNs: Number.POSITIVE_INFINITY, lastNs: 0 };
+    if (isJob || threads[from].creator === to) found.push({ worker: isJob ? to : from, isJob, send, receive });
+  }
+  return found;
+});
+
+/** By the threads that have received a message from their creator. */
+function exchangesWithCreators(trace: Trace): ReadonlyMap<ThreadIndex, Exchange> {
+  const exchanges = new Map<ThreadIndex, Exchange>();
+  for (const { worker, isJob, send, receive } of poolMessagesOf(trace)) {
+    const atNs = trace.events.timeNs.at(isJob ? receive : send);
+    const exchange = exchanges.get(worker) ?? { firstJobNs: Number.POSITIVE_INFINITY, lastNs: 0 };
     if (isJob) exchange.firstJobNs = Math.min(exchange.firstJobNs, atNs);
     exchange.lastNs = Math.max(exchange.lastNs, atNs);
-    exchanges.set(isJob ? to : from, exchange);
+    exchanges.set(worker, exchange);
   }
   return new Map([...exchanges].filter(([, { firstJobNs }]) => Number.isFinite(firstJobNs)));
 }

@@ -13,10 +13,22 @@ import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { sumOf } from '../../model/sumOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, pointOfThread } from '../blocks/blocks.ts';
+
+export interface Stage {
+  /** Of its variable or its class. */
+  readonly name: string;
+  readonly location: SourceLocation | null;
+  readonly busyNs: Nanoseconds;
+  /** Its output was full. */
+  readonly heldNs: Nanoseconds;
+  /** Set if some of its synchronous work has no records, and is missing from `busyNs`. */
+  readonly isLowerBound: boolean;
+}
 
 type StateChange = Pick<Observation<'stageState'>, 'state' | 'timeNs'>;
 

@@ -10,6 +10,7 @@ import { timeByState } from '../account/threadStates.ts';
 import { busyTime } from '../blocks/blocks.ts';
 import { detailOf } from '../coverage.ts';
 import { splitByWork } from '../time/threadWork.ts';
+import { heldJobsOf } from './heldJobs.ts';
 import { stretchesIn, stretchesOf } from './stretches.ts';
 import { type TimePart, TimeParts } from './timeParts.ts';
 
@@ -38,6 +39,19 @@ export function loadOfThread(trace: Trace, thread: ThreadIndex, range: TimeRange
   }
   const mainCode = code.list().find(({ ns }) => 2 * ns > busyNs);
   return { thread, busyNs, knownNs: range.toNs - range.fromNs - unknown - stopped, mainCode };
+}
+
+/** As {@link loadOfThread}, but a worker of a pool is also busy while it holds a job and awaits something. */
+export function loadOfWorker(trace: Trace, worker: ThreadIndex, range: TimeRange): ThreadLoad {
+  const load = loadOfThread(trace, worker, range);
+  const awaitingNs = sumOf(heldJobsOf(trace).get(worker) ?? [], (job) => {
+    const fromNs = Math.max(job.fromNs, range.fromNs);
+    const toNs = Math.min(job.toNs, range.toNs);
+    return fromNs < toNs ? Math.max(0, toNs - fromNs - busyIn(trace, worker, fromNs, toNs)) : 0;
+  });
+  const busyNs = load.busyNs + awaitingNs;
+  const isMostlyCode = load.mainCode !== undefined && 2 * load.mainCode.ns > busyNs;
+  return { ...load, busyNs, mainCode: isMostlyCode ? load.mainCode : undefined };
 }
 
 export function busyShare({ busyNs, knownNs }: ThreadLoad): number {

@@ -1,5 +1,6 @@
 // Collects the lines of messages between the strips of a tile, and labels the slowest.
 
+import { queuedJobAt } from '../../analysis/flows/queueWaits.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -91,6 +92,9 @@ function labelOf(index: TraceIndex, message: MessageIndex): string {
   const receiver = threadOfEvent(trace, trace.messages.receive[message]);
   const name = nameOf(trace.strings[trace.messages.name[message]]);
   const [duration, thread] = [formatDuration(receivedNs - sentNs), threadName(trace, receiver)];
+  const job = queuedJobAt(trace, trace.messages.receive[message]);
+  if (job !== undefined)
+    return job.attempt > 1 ? t('{0} was tried again {1} after it was sent', name, duration) : t('{0} was queued for {1}', name, duration);
   if (index.threads[receiver].user.loadedNs(trace) > (sentNs + receivedNs) / 2)
     return t('{0} took {1} to arrive: {2} was starting', name, duration, thread);
   const track = index.trackOfThread(receiver);

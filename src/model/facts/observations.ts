@@ -14,7 +14,7 @@ import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import { memoryDoubts, memorySteps } from '../kinds/memorySteps.ts';
 import { recordedOrigins } from '../kinds/nameOrigins.ts';
 import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
-import { fileModes, holderKinds, snapshotOutcomes, stageStates, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
+import { bridgeSides, fileModes, holderKinds, snapshotOutcomes, stageStates, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
 import { codeOwners, tracerWorks } from '../kinds/timeKinds.ts';
 import { tracerLimits } from '../kinds/tracerLimits.ts';
 import { copyNames, trialSteps } from '../schedule/trials.ts';
@@ -693,6 +693,10 @@ const rows = {
   batchItemEnded: { activity: 'number', item: 'number', outcome: activityOutcomes as typeof activityOutcomes },
   /** The site has waited from `startNs` until now for a child process. `name`: the function and the program, as in `execSync git`. */
   syncChild: { startNs: 'time', name: 'text' },
+  /** `pipeline` has connected a stream to a function: the running call is its `reader`, or the generator that starts next is its `writer`. */
+  streamBridged: { thing: 'number', side: bridgeSides as typeof bridgeSides },
+  /** At level `watch`, which records no messages: the method and the path of the slow or failed request that started at `requestNs`. */
+  requestPath: { requestNs: 'time', route: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -42,6 +42,10 @@ export type ThingStep = (typeof thingSteps)[number];
 export const stageStates = ['idle', 'busy', 'held'] as const;
 export type StageState = (typeof stageStates)[number];
 
+/** What a function in a `pipeline` is to the stream beside it. */
+export const bridgeSides = ['reader', 'writer'] as const;
+export type BridgeSide = (typeof bridgeSides)[number];
+
 /** `replace`: it is truncated. `update`: it is written in place. `rename`: another file takes its name, or is copied to it. */
 export const fileModes = ['read', 'replace', 'append', 'update', 'rename'] as const;
 export type FileMode = (typeof fileModes)[number];

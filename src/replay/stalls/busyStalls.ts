@@ -6,13 +6,13 @@ import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import { sumOf } from '../../model/sumOf.ts';
 import { counterScale, samplingIntervalNs } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
+import { unionWithin } from '../../model/trace/unionWithin.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { SampledSeries } from '../counters/sampledSeries.ts';
 import type { SampledThread } from '../counters/sampledThreads.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import { createSpan } from '../thread/replayedSpan.ts';
-import { unionWithin } from './stops.ts';
 
 /** Minimum time that the thread must have been busy if something else had to wait. */
 const minBusyNs = 50e6;

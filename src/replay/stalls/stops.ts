@@ -3,6 +3,7 @@
 import { spanCode } from '../../model/codes.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
+import { unionWithin } from '../../model/trace/unionWithin.ts';
 import { createSpan, type ReplayedSpan } from '../thread/replayedSpan.ts';
 
 export interface Stop extends TimeRange {
@@ -18,16 +19,4 @@ export function readStop(timeNs: number, [pid, ns, agoNs]: readonly StoredValue[
 /** One span for the stops that overlap or touch, within the life of a thread. */
 export function spansOfStops(stops: readonly Stop[], life: TimeRange): readonly ReplayedSpan[] {
   return unionWithin(stops, life).map(({ fromNs, toNs }) => createSpan(spanCode.stopped, fromNs, toNs, 0, -1));
-}
-
-/** Joins the ranges that overlap or touch, and cuts them to `limits`. The result is in order of time. */
-export function unionWithin(ranges: readonly TimeRange[], limits: TimeRange): readonly TimeRange[] {
-  const union: { readonly fromNs: number; toNs: number }[] = [];
-  for (const range of ranges.toSorted((a, b) => a.fromNs - b.fromNs)) {
-    const [fromNs, toNs] = [Math.max(range.fromNs, limits.fromNs), Math.min(range.toNs, limits.toNs)];
-    const last = union.at(-1);
-    if (last !== undefined && fromNs <= last.toNs) last.toNs = Math.max(last.toNs, toNs);
-    else if (fromNs < toNs) union.push({ fromNs, toNs });
-  }
-  return union;
 }

@@ -2,11 +2,13 @@
 //
 // The registry reads states only every few milliseconds, which is too rare for shares of time. These are read before each callback.
 
-import type { StageState } from '../../../model/kinds/thingKinds.ts';
+import type { BridgeSide, StageState } from '../../../model/kinds/thingKinds.ts';
 import { guarded } from '../../base/guard.ts';
 import { SafeWeakRef } from '../../base/intrinsics.ts';
 import { getSymbolProperty } from '../../base/properties.ts';
+import { currentEvent } from '../../base/topic.ts';
 import { retain } from '../../resources/registry.ts';
+import { Share } from '../../resources/stackBudget.ts';
 import { streamState } from '../../resources/states.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { historyOf } from './history.ts';
@@ -19,10 +21,12 @@ interface Stage {
 
 /** Reading one takes less than a microsecond. Streams that end make room. */
 const maxStages = 16;
+const pipelineScript = 'node:internal/streams/pipeline';
 
 export class StageStates {
   readonly #tracer: Tracer;
   readonly #stages: Stage[] = [];
+  readonly #share = new Share('small');
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
@@ -36,6 +40,19 @@ export class StageStates {
     this.#follow(thing, source);
     this.#follow(next, target);
     recorder.observe('streamPiped', 0, { thing, target: next });
+    resources.beforeTurn = this.read;
+  }
+
+  /** To be called when a stream gets a listener that `pipeline` adds to connect it to a function. Other code adds such listeners too. */
+  bridge(stream: object, side: BridgeSide): void {
+    const { recorder, resources, stacks } = this.#tracer;
+    const thing = this.#idOf(stream);
+    if (!recorder.hasFullDetail || thing === 0 || this.#stages.length >= maxStages) return;
+    if (!currentEvent.stack && !stacks.take(this.#share)) return;
+    const callers = stacks.places?.callerAndCallees().through ?? [];
+    if (!callers.some(({ script }) => script === pipelineScript)) return;
+    this.#follow(thing, stream);
+    recorder.observe('streamBridged', 0, { thing, side });
     resources.beforeTurn = this.read;
   }
 

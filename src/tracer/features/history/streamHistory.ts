@@ -11,7 +11,7 @@ import type { EmitterClass } from '../../resources/emitterClass.ts';
 import type { Resource } from '../../resources/resource.ts';
 import { ByEvent } from '../../resources/resource.ts';
 import { Share } from '../../resources/stackBudget.ts';
-import { idle } from '../../resources/states.ts';
+import { idle, streamState } from '../../resources/states.ts';
 import { stateOfWebStream } from '../../resources/webStreamStates.ts';
 import { classOf } from '../../sources/emitterClasses.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
@@ -71,6 +71,8 @@ export const streamHistory: Feature = {
         const type = classOf(emitter);
         const reader = event === 'data' || event === 'readable' ? historyOf(resource) : undefined;
         const frame = reader !== undefined || canHandOver(type, event) ? stacks.capture(type.listened.of(event))?.[0] : undefined;
+        if (event === 'readable' && frame !== undefined) stages.bridge(emitter, 'reader');
+        if (event === 'drain' && isUnwritten(emitter)) stages.bridge(emitter, 'writer');
         if (frame === undefined) return;
         if (reader !== undefined) return reader.step('listen', frame, event);
         const owner = registry.add(emitter);
@@ -82,6 +84,11 @@ export const streamHistory: Feature = {
     };
   },
 };
+
+/** Other code listens for `drain` only when it has filled a stream, so its listeners need no stack. */
+function isUnwritten(stream: object): boolean {
+  return streamState(stream, '_writableState')?.length === 0;
+}
 
 /** Whether the event may pass a stream to its listeners, whose line is then needed. Those of a stream's own life don't. */
 function canHandOver({ family }: EmitterClass, event: string): boolean {

@@ -12,7 +12,7 @@ import { ChunkTimes } from './chunkTimes.ts';
 import { Connection, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedActivities } from './requestBudget.ts';
-import { ServedActivities } from './servedActivities.ts';
+import { isNotable, ServedActivities } from './servedActivities.ts';
 import { traceIdOf } from './traceContext.ts';
 import { recordTrials } from './trials.ts';
 
@@ -180,7 +180,12 @@ class Requests {
     const name = this.#nameOf(open);
     const handler = this.#tracer.registry.of(open.exchange.response)?.handler ?? 0;
     recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent, handler));
+    if (!recorder.hasFullDetail && isNotable(durationNs, hasFailed)) this.#recordPath(open);
     this.#served.reportEnd(durationNs, name);
+  }
+
+  #recordPath({ exchange: { request }, url, startNs }: OpenRequest): void {
+    this.#recorder.observe('requestPath', 0, { requestNs: startNs, route: `${request.method} ${urlPathOf(url)}` }, true);
   }
 
   #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {

@@ -8,6 +8,10 @@ const slowNs = 100e6;
 /** An activity that took longer than this causes a closer look. */
 const verySlowNs = 500e6;
 
+export function isNotable(durationNs: number, hasFailed: boolean): boolean {
+  return hasFailed || durationNs > slowNs;
+}
+
 export class ServedActivities {
   readonly #recorder: Recorder;
   readonly #budget: RequestBudget;
@@ -37,7 +41,7 @@ export class ServedActivities {
     const recorder = this.#recorder;
     const isTrigger = recorder.triggers.isSlowRequest(durationNs);
     if (hasFailed || durationNs > verySlowNs) recorder.lookCloser(hasFailed ? 'error' : 'slow request');
-    return hasRecord || isTrigger || ((hasFailed || durationNs > slowNs) && this.#lateBudget.take(recorder.clock.time));
+    return hasRecord || isTrigger || (isNotable(durationNs, hasFailed) && this.#lateBudget.take(recorder.clock.time));
   }
 
   reportEnd(durationNs: number, name: string): void {
