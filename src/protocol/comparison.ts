@@ -36,7 +36,7 @@ export interface OperationRow extends Omit<ComparedOperation, 'part'> {
 }
 
 /** It has the time that the part has taken in one typical sample of each run. */
-export interface PartOfRow extends Readonly<Record<RunName, Nanoseconds>> {
+interface PartOfRow extends Readonly<Record<RunName, Nanoseconds>> {
   readonly label: string;
   readonly place: SourceLocation | null;
   /** The run that has this place. */

@@ -15,7 +15,7 @@ import {
   toneOf,
 } from './operationTable.ts';
 
-export interface PageElement {
+interface PageElement {
   readonly tag: 'h2' | 'h3' | 'p' | 'div' | 'ol' | 'li' | 'details' | 'summary' | 'table' | 'thead' | 'tbody' | 'tr' | 'th' | 'td';
   readonly attributes: Readonly<Record<string, string>>;
   readonly children: readonly PageNode[];

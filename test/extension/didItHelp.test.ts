@@ -14,7 +14,9 @@ it('says in one line that a route is faster than in the last run, and opens the 
   for (const [at, trace] of traces.entries()) copyRelocated(stored[at], trace, storedCwd, storedCwd);
   await w.vscode.commands.executeCommand('vscode.open', w.uri(traces[1]));
   const page = await w.timeline();
-  await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · .*GET \/books is [\d.]+ times as fast\./);
+  await expect
+    .poll(async () => (await page.last('sinceLastRun')).text)
+    .toMatch(/^Since the last run · .*GET \/books is [\d.]+ times as fast\./);
 
   page.send({ kind: 'compareWithLast' });
   const { text, click } = await until(w.comparison);

@@ -17,7 +17,9 @@ it('takes the earlier run for A, also if it is the chosen file, and keeps the di
   await page.getByRole('button', { name: 'Compare…' }).click();
   await page.locator('[type=file]').setInputFiles(await library());
   await page.getByRole('heading', { name: /^GET \/books is [\d.]+ times as fast/ }).waitFor();
-  expect(await page.locator('.operations tbody tr').first().innerText()).toMatch(/^GET \/books\s+10 → 10\s.*−\d+%.*lookUp.*library\.mjs:\d+/s);
+  expect(await page.locator('.operations tbody tr').first().innerText()).toMatch(
+    /^GET \/books\s+10 → 10\s.*−\d+%.*lookUp.*library\.mjs:\d+/s,
+  );
 
   const link = page.locator('.comparison li').getByRole('button', { name: /^B: / }).first();
   expect(await link.isVisible()).toBe(false);

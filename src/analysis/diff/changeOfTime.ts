@@ -35,9 +35,10 @@ const noiseError = 0.25;
 export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): TimeVerdict {
   if (Math.min(a.length, b.length) < minSamples) return 'few';
   const [inA, inB] = [sortedTimes(a), sortedTimes(b)];
-  const direction = directionBeyondSpread(drift, inA, inB);
+  const direction = directionBeyondSpread(inA, inB);
   if (direction === 0) return 'same';
-  if (direction !== directionBeyondSpread(withDoubt(drift, a, b), sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
+  // The noise of a single sample is only an estimate, so without it only the medians are compared.
+  if (direction !== directionBeyond(withDoubt(drift, a, b), sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
   if (direction > 0) return isRarelyChance(inA, inB) ? 'slower' : 'few';
   return isRarelyChance(inB, inA) ? 'faster' : 'few';
 }
@@ -71,8 +72,8 @@ export function percentileOf(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
 }
 
-function directionBeyondSpread(limit: Limit, a: Float64Array, b: Float64Array): number {
-  const direction = directionBeyond(limit, a, b);
+function directionBeyondSpread(a: Float64Array, b: Float64Array): number {
+  const direction = directionBeyond(drift, a, b);
   const [short, long] = direction > 0 ? [a, b] : [b, a];
   return percentileOf(short, 0.75) < percentileOf(long, 0.25) ? direction : 0;
 }

@@ -19,7 +19,7 @@ export interface OperationFigures {
 }
 
 /** `unpaired`: only one run has the operation. `partial`: a run has recorded only some of its activities. */
-export type OperationVerdict = TimeVerdict | 'unpaired' | 'partial';
+type OperationVerdict = TimeVerdict | 'unpaired' | 'partial';
 
 export interface ComparedOperation extends Readonly<Record<RunName, OperationFigures | null>> {
   readonly kind: OperationKind;

@@ -64,6 +64,8 @@ export function findChangedPart(
     return { part: inB[0] ?? inA[0], run: inB.length > 0 ? 'B' : 'A', A: totalTime(inA), B: totalTime(inB) };
   });
   const gainOf = ({ A, B }: ChangedPart): number => (B - A) * Math.sign(direction);
-  const [largest] = changes.filter((change) => gainOf(change) > 0 && !isOverhead(change.part)).sort((one, other) => gainOf(other) - gainOf(one));
+  const [largest] = changes
+    .filter((change) => gainOf(change) > 0 && !isOverhead(change.part))
+    .sort((one, other) => gainOf(other) - gainOf(one));
   return largest ?? null;
 }

@@ -83,7 +83,11 @@ export function diffMarkdown(diff: Diff): string {
   const { shown, leading, rest } = chooseDifferences(diff, report.differences);
   const hasFollowing = leading < shown.length;
   const table = operationMarkdown(comparison.operations, leading === 0 ? tableTokens.first : tableTokens.last);
-  const middle = joinBlocks(markdownText(summaryOf(diff), maxTokens.headline), table, hasFollowing ? `${titleOfDifferences(comparison)}:` : '');
+  const middle = joinBlocks(
+    markdownText(summaryOf(diff), maxTokens.headline),
+    table,
+    hasFollowing ? `${titleOfDifferences(comparison)}:` : '',
+  );
   const room = maxTokens.body - estimateTokens(middle + foldedNote(diff));
   const before = listMarkdown(shown.slice(0, leading), room, hasFollowing ? 0 : rest);
   return joinBlocks(

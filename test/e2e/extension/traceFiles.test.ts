@@ -121,7 +121,10 @@ describe('Compare Traces…', () => {
     );
     await w.execute('compareTraces', w.uri(unlucky), [unlucky, lucky].map(w.uri));
     expect(w.comparison().text).toContain(swap);
-    await w.comparison().links.find(({ label }) => label === 'bank.mjs:3').click();
+    await w
+      .comparison()
+      .links.find(({ label }) => label === 'bank.mjs:3')
+      .click();
     expect([w.cursor(), w.contexts.hasComparison]).toEqual(['bank.mjs:3', true]);
     await w.comparison().click('B: withdraw resumed at bank.mjs:7');
     expect((await (await w.timeline(unlucky)).last('show')).target.kind).toBe('bookmark');

@@ -142,7 +142,12 @@ it('says after Run Again that the mended findings are gone, selects the new run,
 
   await line.getByRole('button', { name: 'Compare the two runs' }).click();
   await poll(async () => {
-    const links = workbench.page.frames().map((frame) => frame.getByRole('link', { name: 'A: stock.test.js' }).count().catch(() => 0));
+    const links = workbench.page.frames().map((frame) =>
+      frame
+        .getByRole('link', { name: 'A: stock.test.js' })
+        .count()
+        .catch(() => 0),
+    );
     return (await Promise.all(links)).includes(1);
   }).toBe(true);
   await workbench.takeScreenshot('loop-compared');

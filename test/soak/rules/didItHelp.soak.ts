@@ -62,7 +62,10 @@ export const soak: Soak = async function* () {
 
   const named = pairs - misses.length;
   yield { text: [`${claims.length} of ${pairs} unchanged pairs claim a change`, ...claims].join('\n  '), hasPassed: claims.length === 0 };
-  yield { text: [`${named} of ${pairs} planted changes are named first`, ...misses].join('\n  '), hasPassed: named >= pairs * minNamedShare };
+  yield {
+    text: [`${named} of ${pairs} planted changes are named first`, ...misses].join('\n  '),
+    hasPassed: named >= pairs * minNamedShare,
+  };
 };
 
 function namesFirst({ report: { headline, operations } }: Diff, name: string, change: string): boolean {

@@ -6,12 +6,13 @@ import { createDiff, type Diff } from '../../../src/cli/diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../../../src/cli/diff/diffText.ts';
 import { estimateTokens } from '../../../src/cli/output/tokenBudget.ts';
 import { styleFor } from '../../../src/cli/terminal/style.ts';
-import { describeComparison } from '../../../src/report/comparison.ts';
 import { loadForComparison } from '../../../src/host/traces/loadTrace.ts';
+import { describeComparison } from '../../../src/report/comparison.ts';
 import { library, lineOf } from '../../support/libraryRuns.ts';
 import { storedRun } from '../../support/storedRuns.ts';
 
-const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string => diffLines(diff, { ...styleFor(new PassThrough()), width }).join('\n');
+const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string =>
+  diffLines(diff, { ...styleFor(new PassThrough()), width }).join('\n');
 
 it('leads with the route whose awaits became concurrent, and lists the differences of order after the table', async () => {
   const diff = createDiff(await library(), await library({ IS_PARALLEL: '1' }));
@@ -19,7 +20,9 @@ it('leads with the route whose awaits became concurrent, and lists the differenc
   const part = { label: expect.stringContaining('lookUp'), place: expect.objectContaining({ line: lineOf('sleep(Number(LOOKUP_MS') }) };
   expect(diff.report.operations[0]).toEqual({ name: 'GET /books', kind: 'request', A: figures, B: figures, change: 'faster', part });
   expect(diff.report.operations.find(({ name }) => name === 'GET /authors')).toMatchObject({ change: 'same', part: null });
-  expect(textOf(diff)).toMatch(/^GET \/books is [\d.]+ times as fast\.\n.*GET \/authors .* within the spread.*\n\d+ differences? of order.*\n {2}1\. /s);
+  expect(textOf(diff)).toMatch(
+    /^GET \/books is [\d.]+ times as fast\.\n.*GET \/authors .* within the spread.*\n\d+ differences? of order.*\n {2}1\. /s,
+  );
   expect(diff.report.diverged).toBe(true);
 });
 
@@ -43,7 +46,9 @@ it('leads with a shorter startup as one sample, and folds the lines with a times
   const startup = diff.report.operations.find(({ kind }) => kind === 'startup');
   expect(startup).toMatchObject({ A: { count: 1 }, change: 'unknown', part: { place: { line: lineOf('sleep(Number(WARM_MS') } } });
   expect(diff.report.headline).toMatch(/^The startup took .* instead of .* \(one sample\)\.$/);
-  expect(diff.report.outputs).toMatchObject([/starting as/, /listening on/].map((text) => ({ folded: true, lines: { A: expect.stringMatching(text) } })));
+  expect(diff.report.outputs).toMatchObject(
+    [/starting as/, /listening on/].map((text) => ({ folded: true, lines: { A: expect.stringMatching(text) } })),
+  );
   expect(textOf(diff)).not.toContain('listening on');
 });
 
@@ -88,7 +93,10 @@ it('keeps the Markdown of many operations with long names within 2,000 tokens', 
   const differences = Array.from({ length: 50 }, () => ({ ...report.differences[0], message: long }));
   for (const leading of [0, 2, 50]) {
     const texts = { headline: long, missing: [long], traces: { A: 'a'.repeat(999), B: 'b'.repeat(999) } };
-    const markdown = diffMarkdown({ report: { ...report, ...texts, differences }, comparison: { ...comparison, operations, leading, summary: long } });
+    const markdown = diffMarkdown({
+      report: { ...report, ...texts, differences },
+      comparison: { ...comparison, operations, leading, summary: long },
+    });
     expect(estimateTokens(markdown)).toBeLessThanOrEqual(2000);
     expect(markdown).not.toContain('<b>');
   }

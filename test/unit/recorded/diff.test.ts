@@ -65,7 +65,9 @@ await Promise.race(entries.map(({ promise }) => promise));`;
   const report = JSON.parse(stdout) as DiffReport;
   expect(code).toBe(1);
   expect(report.differences[0]).toMatchObject({ kind: 'race', places: ['A', 'B'].map((run) => ({ run, place: { line: 3 } })) });
-  expect(diffMarkdown(createDiff(traces[0], traces[1]))).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
+  expect(diffMarkdown(createDiff(traces[0], traces[1]))).toMatch(
+    /^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m,
+  );
 });
 
 it('diff starts with the lines of output that differ, which do not change the exit code', async () => {
