@@ -1,6 +1,5 @@
 // The columns and cells of the table of operations, and the titles of the lists around it, for every place that shows a comparison.
 
-import { isBeyondSpread } from '../analysis/diff/changeOfTime.ts';
 import type { OperationFigures } from '../analysis/diff/compareOperations.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
 import { sumOf } from '../model/sumOf.ts';
@@ -110,7 +109,7 @@ function describePart({ kind, part }: OperationRow): string {
 
 /** Only a change beyond the spread gets a color. */
 export function toneOf({ verdict }: OperationRow): 'faster' | 'slower' | 'dim' {
-  return isBeyondSpread(verdict) ? verdict : 'dim';
+  return verdict === 'faster' || verdict === 'slower' ? verdict : 'dim';
 }
 
 /** Of those that follow the operations. */

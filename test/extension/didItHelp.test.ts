@@ -1,4 +1,4 @@
-// "Since the last run" says what has become faster, and opens the table of operations.
+// The line "Since the last run" says what has become faster, and opens the table of operations.
 
 import { expect, it } from 'vitest';
 import { library, lineOf } from '../support/libraryRuns.ts';
