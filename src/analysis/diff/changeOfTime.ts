@@ -29,16 +29,15 @@ const minDeviations = 2.6;
 const drift: Limit = { share: 0.1, ns: 1e6 };
 /** Without a spread, only so large a change is worth a sentence. */
 const notable: Limit = { share: 0.2, ns: 100e6 };
-/** The noise comes from samples of the operating system, so this share of it can be wrong. */
-const noiseError = 0.25;
+/** The noise comes from samples of the operating system, and a busy machine also runs code more slowly. So this share of it can be wrong. */
+const noiseError = 0.5;
 
 export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): TimeVerdict {
   if (Math.min(a.length, b.length) < minSamples) return 'few';
   const [inA, inB] = [sortedTimes(a), sortedTimes(b)];
-  const direction = directionBeyondSpread(inA, inB);
+  const direction = directionBeyondSpread(drift, inA, inB);
   if (direction === 0) return 'same';
-  // The noise of a single sample is only an estimate, so without it only the medians are compared.
-  if (direction !== directionBeyond(withDoubt(drift, a, b), sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
+  if (direction !== directionBeyondSpread(withDoubt(drift, a, b), sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
   if (direction > 0) return isRarelyChance(inA, inB) ? 'slower' : 'few';
   return isRarelyChance(inB, inA) ? 'faster' : 'few';
 }
@@ -72,8 +71,8 @@ export function percentileOf(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
 }
 
-function directionBeyondSpread(a: Float64Array, b: Float64Array): number {
-  const direction = directionBeyond(drift, a, b);
+function directionBeyondSpread(limit: Limit, a: Float64Array, b: Float64Array): number {
+  const direction = directionBeyond(limit, a, b);
   const [short, long] = direction > 0 ? [a, b] : [b, a];
   return percentileOf(short, 0.75) < percentileOf(long, 0.25) ? direction : 0;
 }

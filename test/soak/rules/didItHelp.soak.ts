@@ -1,5 +1,6 @@
 // Compares pairs of runs of a server, with ten samples for each route. Unchanged code must get no claim of a change of time, and a route
-// that takes 30 % more or less time must be named first. HELP_PAIRS sets the number of pairs of each sort, and HELP_KEEP a folder for the traces.
+// that takes 30 % more or less time must be named first, which needs a quiet machine.
+// HELP_PAIRS sets the number of pairs of each sort, and HELP_KEEP a folder for the traces.
 
 import { copyFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
