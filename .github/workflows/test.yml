@@ -62,6 +62,7 @@ jobs:
           cache: npm
       # The tests install these by themselves only as root.
       - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql
+      - uses: mamba-org/setup-micromamba@v2
       - run: npm ci
       - run: npm run test:integration
       - if: failure()

@@ -3,9 +3,9 @@
 const linkToManual = /\[([^[\]]+)\]\((?:\.\.\/)*(docs\/[^)]+)\)/g;
 const linkToRule = /\[([^[\]]+)\]\(([a-z-]+)\.md\)/g;
 
-/** `[locks](PATH)` becomes `locks (manual: PATH)`, and `[a cycle](deadlock.md)` becomes `a cycle (rule deadlock)`. */
+/** `[locks](PATH)` becomes `locks (manual: trace-concurrency/PATH)`, and `[a cycle](deadlock.md)` becomes `a cycle (rule deadlock)`. */
 export function withoutLinks(markdown: string): string {
   return markdown
-    .replaceAll(linkToManual, '$1 (manual: $2)')
+    .replaceAll(linkToManual, '$1 (manual: trace-concurrency/$2)')
     .replaceAll(linkToRule, (_link, label: string, rule: string) => (label === rule ? rule : `${label} (rule ${rule})`));
 }

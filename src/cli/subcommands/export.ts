@@ -1,6 +1,6 @@
 // `trace-concurrency export`: converts a trace to another format.
 
-import { extname } from 'node:path';
+import { basename } from 'node:path';
 import { checkInvariants } from '../../analysis/nodes/checkInvariants.ts';
 import { inAllThreads, samplesIn } from '../../analysis/time/computedFunctions.ts';
 import { exportCpuProfile } from '../../analysis/time/cpuProfile.ts';
@@ -141,14 +141,21 @@ async function exportTrace(parsed: ParsedOptions, installation: Installation): P
 /** The value of `--format`, or else the format that has the extension of the output file. */
 function formatOf({ values }: ParsedOptions): ExportFormatName {
   const names = exportFormats.map((known) => known.name);
-  const fileExtension = extname(values.get('out') ?? '').toLowerCase();
-  const name = values.get('format') ?? exportFormats.find(({ extension }) => `.${extension}` === fileExtension)?.name;
+  const name = values.get('format') ?? formatOfFile(values.get('out') ?? '');
   if (name === undefined)
     throw new UsageError(`expected a format: --format ${names.join('|')}, or an output file such as -o timeline.html`);
   const format = exportFormats.find((known) => known.name === name);
   if (format !== undefined) return format.name;
   const near = suggest(name, names);
   throw new UsageError(`unknown format "${name}"${near === null ? `, expected ${names.join(', ')}` : `; did you mean ${near}?`}`);
+}
+
+/** A name before the extension decides too, as in `run.otlp.json`. */
+function formatOfFile(path: string): ExportFormatName | undefined {
+  const [extension, inner] = basename(path).toLowerCase().split('.').slice(1).toReversed();
+  const byExtension = exportFormats.find((format) => format.extension === extension);
+  const isJson = extension === 'json' || extension === 'jsonl';
+  return (isJson && exportFormats.find(({ name }) => name === inner)?.name) || byExtension?.name;
 }
 
 function* convertedParts(

@@ -86,7 +86,7 @@ function findQuoting(frames: readonly Frame[]): readonly Quoting[] {
 function findUnhandled(frames: readonly Frame[]): ReadonlySet<number> {
   const escaped = new Set<number>();
   const unhandled = new Set<number>();
-  /** By open activity. */
+  /** The errors of each open activity. */
   const ownErrors = new Map<number, Set<number>>();
   const start = (_time: number, id: number, kind: number): void => {
     if (ownerCodes.has(kind)) ownErrors.set(id, new Set());

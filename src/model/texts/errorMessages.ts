@@ -36,7 +36,7 @@ export interface SourceText {
   userSpells(word: string): boolean;
 }
 
-const failedCommand = 'Command failed: ';
+export const failedCommand = 'Command failed: ';
 const textsWithoutInput: readonly string[] = [mask, 'undefined', 'null', '[object Object]'];
 const classesOfV8: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError', 'ReferenceError', 'URIError'];
 

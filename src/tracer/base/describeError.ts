@@ -5,6 +5,7 @@ import { attempt } from '../../model/attempt.ts';
 import {
   type Author,
   type ErrorMessage,
+  failedCommand,
   isOfPlatform,
   maskErrorMessage,
   maskQuotedInput,
@@ -118,6 +119,12 @@ function withFields(message: ErrorMessage, error: unknown): ErrorMessage {
   if (!mayQuoteInput(message) && dataProperty(error, 'syscall') === undefined) return message;
   const fields = textsInFields(error).map((field) => copyStart(field, maxReadLength));
   return { ...message, fields: fields.filter((field) => !message.text.includes(field)) };
+}
+
+/** A program can repeat the command line of a child that has failed without throwing its error, as in a callback of `exec`. */
+export function rememberFailedCommand(line: string): void {
+  const text = copyStart(failedCommand + line, maxReadLength);
+  remember({ text, author: 'program', commandEnd: text.length });
 }
 
 function remember(message: ErrorMessage): void {

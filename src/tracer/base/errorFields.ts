@@ -9,7 +9,7 @@ const describedFields: readonly string[] = ['name', 'message', 'stack', 'code', 
 const maxValues = 32;
 const objectPrototype: object = Object.prototype;
 
-/** Those of its own fields, and of the lists and plain objects in them, such as the parameters of a statement. */
+/** Returns the texts in an error's own fields, and in the lists and plain objects in them, such as the parameters of a statement. */
 export function textsInFields(error: unknown): readonly string[] {
   if (!isObject(error) || isProxy(error)) return [];
   const names = Object.keys(error).filter((name) => !describedFields.includes(name));

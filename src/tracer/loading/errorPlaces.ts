@@ -152,6 +152,14 @@ export class ErrorPlaces {
     return { frame: undefined, through };
   }
 
+  /** Whether a script has a frame anywhere on the stack. */
+  isCalledFrom(script: string): boolean {
+    const { corrector } = this.#callSites;
+    const sites = this.#callSites.current();
+    for (let index = 0; index < sites.length; index++) if (corrector.locate(sites[index]!)?.script === script) return true;
+    return false;
+  }
+
   /** The script of the package whose code has called Node.js; empty if user code has. */
   runningPackageScript(): string {
     return this.#callSites.corrector.topmostPackageScript(this.#callSites.current());

@@ -30,7 +30,7 @@ export interface Registration {
   readonly stack: Node;
 }
 
-/** Those of one function. A stack that is moved is left out, because its disposal releases nothing. */
+/** Returns the registrations in one function. A stack that is moved is left out, because its disposal releases nothing. */
 export function findRegistrations(root: IndexedPath, tree: TreeIndex): readonly Registration[] {
   const isOwn = (path: IndexedPath): boolean => (path.owner ?? tree.root) === root;
   const declarations = inSubtree(tree.all('VariableDeclaration'), root).filter((path) => isUsing(path.node) && isOwn(path));

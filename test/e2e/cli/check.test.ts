@@ -224,5 +224,5 @@ it('explain lists the rules, and describes one', async () => {
   expect((await runCliHere(makeFolder(), 'explain')).stdout).toMatch(/^test-failed +Which tests failed or hung\?$/m);
   const { stdout } = await runCliHere(makeFolder(), 'explain', 'deadlock');
   expect(stdout).toMatch(/^Wrong\n\n {2}\S.*^Corrected\n.*^ {2}\/\/ trace-concurrency-ignore deadlock$/ms);
-  expect(stdout).toContain('(manual: docs/guides/hangs-and-leaks.md#locks)');
+  expect(stdout).toContain('(manual: trace-concurrency/docs/guides/hangs-and-leaks.md#locks)');
 });

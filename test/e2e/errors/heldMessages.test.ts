@@ -98,3 +98,11 @@ it('a message loses the input that it repeats from the fields of an earlier erro
     ]),
   );
 });
+
+it('a message loses the arguments of a failed command, also if the error of that command was only passed to a callback', async () => {
+  const source = `import { exec } from 'node:child_process';
+    await new Promise((_, reject) => exec('exit 3 ' + ['sword', 'fish'].join(''), (error) => reject(new Error('ran ' + error.cmd))));`;
+  const { trace } = await recordSource('backup.mjs', source);
+  expect(readFileSync(trace, 'latin1')).toContain('Error: ran exit');
+  expect(readFileSync(trace, 'latin1')).not.toContain('swordfish');
+});

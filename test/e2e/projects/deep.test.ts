@@ -222,11 +222,16 @@ describe('why after --deep', () => {
   it("starts at the user's call of the package that has written", async () =>
     expect((await why('--output', 'rate 1'))[0].place).toMatchObject({ file: expect.stringMatching(/app.mjs$/), line: 4 }));
 
-  it("takes a package's bookkeeping for no race, and its failed import for no reason", async () =>
-    expect(JSON.stringify(await why('--output', 'line 1'))).not.toMatch(/may be intentional|missing/));
+  const anomalies = ['overwritten', 'interleaved', 'late', 'overtaken', 'shared', 'appeared'];
 
-  it('does not take the write of another file for a lost update', async () =>
-    expect(JSON.stringify(await why('app.mjs:13'))).not.toContain('lost update'));
+  it.each([
+    ["a package's bookkeeping for a race, or its failed import for a reason", ['--output', 'line 1']],
+    ['the write of another file for a lost update', ['app.mjs:13']],
+  ])('does not take %s', async (_, question) => {
+    const kinds = (await why(...question)).map(({ kind }) => kind);
+    expect(kinds).not.toEqual([]);
+    expect(kinds.filter((kind) => anomalies.includes(kind))).toEqual([]);
+  });
 });
 
 it('records the packages whose names the program computes', async () => {

@@ -95,6 +95,7 @@ const inOtherTests = {
   'e2e/backends/beneath.test.ts': ['timerSet'],
   'e2e/races/dataRaces.test.ts': ['memoryStep', 'memoryRange', 'memoryDoubt'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
+  'e2e/timing/stagesAndPaths.test.ts': ['streamBridged', 'requestPath'],
   'e2e/timing/otherMachines.test.ts': ['nodeLoading', 'syncChild'],
   'e2e/lanes/callbackStyles.test.ts': ['callbackUncalled', 'callbackHolder', 'streamStage'],
   'e2e/lanes/generators.test.ts': ['generatorDriver', 'generatorClosed'],

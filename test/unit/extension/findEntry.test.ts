@@ -105,6 +105,8 @@ describe('where Find a Failure is not offered', () => {
     ['app.listen(3000);', true],
     ["server.listen(3000);\nprocess.on('SIGTERM', () => server.close());", true],
     ['server.listen(0);\nawait fetch(url);\nserver.close();', false],
+    ['const server = app.listen(0);\nawait fetch(url);\nserver.close();', false],
+    ['app.get("/", async () => { await file.close(); });\napp.listen(3000);', true],
     ['await main();', false],
   ] as const)('%j is a server that never ends: %s', ([text, expected]) => {
     expect(isServer(text)).toBe(expected);

@@ -110,3 +110,29 @@ await load();`);
   const { outcome, findings } = createCheckReport(trace, null);
   expect([outcome, findings[0].rule]).toEqual([expect.stringMatching(/^Exit code 1 after [\d.]+ m?s\.$/), 'unhandled-rejection']);
 });
+
+it('a worker that awaits within its job is occupied', async () => {
+  const trace = await traceOf(`
+import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+if (isMainThread) {
+  const workers = [new Worker(import.meta.filename), new Worker(import.meta.filename)];
+  await Promise.all(workers.map((worker) => once(worker, 'message')));
+  await Promise.all(workers.map((worker, at) => { worker.postMessage(at === 0 ? 400 : 1600); return once(worker, 'message'); }));
+  await Promise.all(workers.map((worker) => worker.terminate()));
+} else parentPort.on('message', async function download(ms) { await sleep(ms); parentPort.postMessage(ms); }).postMessage(0);`);
+  expect(createCheckReport(trace, null).workload.tables[0].rows.map(({ label, share }) => [label, share])).toEqual([
+    ['app 2', expect.closeTo(1, 1)],
+    ['app 1', expect.closeTo(0.25, 1)],
+  ]);
+});
+
+it('a generator in a pipeline is busy while it awaits, and holds up the stage before it', async () => {
+  const trace = await traceOf(`
+import { Writable } from 'node:stream'; import { pipeline } from 'node:stream/promises';
+async function* rows() { for (let row = 0; row < 10; row++) yield 'row'; }
+async function* lookUp(input) { for await (const row of input) { await sleep(150); yield row; } }
+await pipeline(rows, lookUp, new Writable({ write(_row, _, done) { done(); } }));`);
+  expect(createCheckReport(trace, null).workload.summary).toMatch(
+    /its stage lookUp \(app\.mjs:4\) was busy (9\d|100)% .* It held up rows for (9\d|100)%/,
+  );
+});

@@ -3,12 +3,11 @@
 // The registry reads states only every few milliseconds, which is too rare for shares of time. These are read before each callback.
 
 import type { BridgeSide, StageState } from '../../../model/kinds/thingKinds.ts';
+import { Budget } from '../../base/budget.ts';
 import { guarded } from '../../base/guard.ts';
 import { SafeWeakRef } from '../../base/intrinsics.ts';
 import { getSymbolProperty } from '../../base/properties.ts';
-import { currentEvent } from '../../base/topic.ts';
 import { retain } from '../../resources/registry.ts';
-import { Share } from '../../resources/stackBudget.ts';
 import { streamState } from '../../resources/states.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { historyOf } from './history.ts';
@@ -26,7 +25,8 @@ const pipelineScript = 'node:internal/streams/pipeline';
 export class StageStates {
   readonly #tracer: Tracer;
   readonly #stages: Stage[] = [];
-  readonly #share = new Share('small');
+  /** A server can read the body of each request with such a listener. */
+  readonly #stackBudget = new Budget(50, 200e6);
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
@@ -48,9 +48,7 @@ export class StageStates {
     const { recorder, resources, stacks } = this.#tracer;
     const thing = this.#idOf(stream);
     if (!recorder.hasFullDetail || thing === 0 || this.#stages.length >= maxStages) return;
-    if (!currentEvent.stack && !stacks.take(this.#share)) return;
-    const callers = stacks.places?.callerAndCallees().through ?? [];
-    if (!callers.some(({ script }) => script === pipelineScript)) return;
+    if (!this.#stackBudget.take(recorder.clock.time) || !stacks.places?.isCalledFrom(pipelineScript)) return;
     this.#follow(thing, stream);
     recorder.observe('streamBridged', 0, { thing, side });
     resources.beforeTurn = this.read;

@@ -24,7 +24,7 @@ import { hasField, readField } from './stateFollower.ts';
 export interface StateChange {
   /** All fields that have had a value, in the order of the option. */
   readonly fields: NodeState;
-  /** By field: the constant that its number stands for. */
+  /** The constant that the number in each field stands for. */
   readonly names: NodeState | undefined;
   readonly site: number;
 }

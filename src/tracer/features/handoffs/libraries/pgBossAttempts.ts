@@ -43,9 +43,9 @@ interface Attempt {
   failing?: { readonly outcome: ActivityOutcome; readonly error?: unknown };
 }
 
-/** By manager and by id: the attempts without a verdict. */
+/** The attempts without a verdict, by manager and id. */
 const open = new SafeWeakMap<Manager, Map<unknown, Attempt>>();
-/** By id: how often a job has failed in this thread, for the versions that don't count its attempts. */
+/** How often each job has failed in this thread, for the versions that don't count its attempts. */
 const failures = new Map<string, number>();
 const maxFailures = 10_000;
 
