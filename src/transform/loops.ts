@@ -43,7 +43,7 @@ function isEndless(node: Node): boolean {
   return !node.test || is(node.test, 'BooleanLiteral', 'NumericLiteral');
 }
 
-function isCounted(loop: Node, walk: Walk): boolean {
+export function isCounted(loop: Node, walk: Walk): boolean {
   if (is(loop, 'ForOfStatement')) return !loop.await && !callsGenerator(unwrap(loop.right), walk);
   if (!is(loop, 'ForStatement', 'WhileStatement', 'DoWhileStatement')) return true;
   const statements = is(loop.body, 'BlockStatement') ? loop.body.body : [loop.body];

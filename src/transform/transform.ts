@@ -11,6 +11,7 @@ import { findBufferUsers } from './buffers.ts';
 import { forEachChild } from './children.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
+import { planConditionProbes } from './conditions/conditionProbes.ts';
 import { markDrivers } from './drivers.ts';
 import { addDutyProbes } from './duties/addDutyProbes.ts';
 import { EditList } from './editList.ts';
@@ -113,6 +114,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   }
   optional('the locks', () => planLockProbes(walk));
   optional('the completion callbacks and flags', () => addDutyProbes(walk));
+  optional('the conditions of loops', () => planConditionProbes(walk));
   optional('the schedulers of generators', () => markDrivers(walk));
   optional('the file watchers', () => planWatchProbes(walk));
   optional('the stored promises', () => planKeptPromiseProbes(walk));

@@ -37,7 +37,9 @@ import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
 import { lastHoldBefore } from '../time/heldTime.ts';
 import { timeByCode } from './busyCode.ts';
-import { type Dependency, dependenciesOf } from './dependencies.ts';
+import { dependenciesOf, isOfLoop } from './dependencies.ts';
+import type { Dependency } from './directDependencies.ts';
+import { type LoopEnd, unknownLoopEndsOf } from './loopEnds.ts';
 import { extendChain, labelOfCode, labelOfWait, type PathStep, type StepLabel, type WaitChain } from './pathSteps.ts';
 import { startOfWaitForTick } from './periodicWork.ts';
 import { StepBin } from './stepBin.ts';
@@ -133,6 +135,8 @@ export class PathSearch {
   #stepToDependency(block: SliceIndex): Point | null {
     const trace = this.#trace;
     const { slices, waits } = trace;
+    const unknownLoop = unknownLoopEndsOf(trace).get(block);
+    if (unknownLoop !== undefined && unknownLoop.endNs <= this.#nowNs) this.steps.markUnknownLoop(unknownLoop);
     this.#addCode(block, slices.startNs.at(block));
     const wait = waitBefore(trace, block);
     this.#chain = extendChain(trace, this.#chain, wait);
@@ -165,6 +169,7 @@ export class PathSearch {
       const count = this.steps.length;
       this.#addWait(latest.what, slices.task[block], wait, since.atNs, slices.endNs.at(since.block));
       if (latest.isGuess && this.steps.length > count) this.steps.markGuess();
+      if (latest.loop !== undefined) this.#dropWaitsOf(latest.loop);
       return since;
     }
     return latest ?? null;
@@ -338,6 +343,11 @@ export class PathSearch {
       this.#nowNs = Math.max(startNs, hold?.fromNs ?? startNs);
     }
     this.#dropLaterWaits();
+  }
+
+  /** Before the change of its condition, the waits of a loop say nothing about the path. */
+  #dropWaitsOf(loop: LoopEnd): void {
+    while (this.#chain !== null && isOfLoop(this.#trace, loop, this.#trace.waits.task[this.#chain.wait])) this.#chain = this.#chain.outer;
   }
 
   #dropLaterWaits(): void {

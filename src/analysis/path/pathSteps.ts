@@ -36,6 +36,8 @@ export interface PathStep {
   readonly chain: WaitChain | null;
   /** Set for a wait whose cause is unknown. The path continues with the code that ran last before it, which may be unrelated. */
   readonly isGuess?: boolean;
+  /** The loop in which the step lies, if it is unknown what has ended that loop. The run may have waited for other work instead. */
+  readonly unknownLoop?: SourceLocation;
   /** Set for code that ran while the next result of the path was waiting for its thread. */
   readonly isAhead?: boolean;
 }

@@ -3,16 +3,17 @@
 import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { outcomes, taskKinds } from '../../model/vocabulary.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
 import { type Point, pointOfTask } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { hasStoppedItself, isInIdleRound, previousTickOf } from './loopEnds.ts';
 import type { WaitChain } from './pathSteps.ts';
 
 const maxSearchedWaits = 16;
 
-/** Whether a block is, or was started by, a timer that repeats until other code stops it. O(tasks) once per trace. */
+/** Whether a block is, or was started by, a timer or a loop that repeats until other code stops it. O(tasks) once per trace. */
 export function isPeriodic(trace: Trace, block: SliceIndex): boolean {
-  return periodicTasks(trace)[trace.slices.task[block]] === 1;
+  return periodicTasks(trace)[trace.slices.task[block]] === 1 || isInIdleRound(trace, block);
 }
 
 /** An `await` that a periodic timer ends has needed only the next tick. Returns the start of the last such `await` after `sinceNs`. */
@@ -29,26 +30,19 @@ export function startOfWaitForTick(trace: Trace, block: SliceIndex, chain: WaitC
 
 /** Whether it is an interval, or a timer that has started itself again. */
 export function isTick(trace: Trace, task: TaskIndex): boolean {
-  return taskKinds[trace.tasks.kind[task]] === 'interval' || isRestart(trace, task);
+  const kind = taskKinds[trace.tasks.kind[task]];
+  return kind === 'interval' || (kind === 'timer' && previousTickOf(trace, task) >= 0);
 }
 
-const periodicTasks = oncePerTrace((trace) => {
+/** By task: 1 if it is, or was started by, a timer that other code has cleared, or that still repeated at the end. */
+export const periodicTasks: (trace: Trace) => Uint8Array = oncePerTrace((trace) => {
   const { count, kind, parent, lastSlice } = trace.tasks;
   const periodic = new Uint8Array(count);
   for (let task = count - 1; task >= 0; task--) {
     if (taskKinds[kind[task]] === 'interval' && !hasStoppedItself(trace, task)) periodic[task] = 1;
-    if (isRestart(trace, task) && (periodic[task] || lastSlice[task] < 0)) periodic[parent[task]] = 1;
+    const previous = periodic[task] || lastSlice[task] < 0 ? previousTickOf(trace, task) : -1;
+    if (previous >= 0) periodic[previous] = 1;
   }
   for (let task = 0; task < count; task++) if (periodic[parent[task]]) periodic[task] = 1;
   return periodic;
 });
-
-/** Whether it is a timer that has started itself again. */
-function isRestart({ tasks: { kind, lane, parent, source } }: Trace, task: TaskIndex): boolean {
-  return taskKinds[kind[task]] === 'timer' && lane[parent[task]] === lane[task] && source[parent[task]] === source[task];
-}
-
-function hasStoppedItself({ tasks, slices }: Trace, interval: TaskIndex): boolean {
-  const last = tasks.lastSlice[interval];
-  return last >= 0 && outcomes[tasks.outcome[interval]] === 'cancelled' && tasks.settledNs.at(interval) <= slices.endNs.at(last);
-}

@@ -1,14 +1,16 @@
 // Stores the steps of a critical path as columns, because a path can have millions of them.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { PagedColumn } from '../../model/columns/pagedColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import type { UnknownLoopEnd } from './loopEnds.ts';
 import { type PathStep, rowKinds, stepKinds, type WaitChain } from './pathSteps.ts';
 
-export type NewStep = Omit<PathStep, 'location' | 'isGuess'> & { readonly source: SourceIndex };
+export type NewStep = Omit<PathStep, 'location' | 'isGuess' | 'unknownLoop'> & { readonly source: SourceIndex };
 
 export type Label = Pick<PathStep, 'what' | 'name' | 'location'>;
 
@@ -35,6 +37,8 @@ export class StepList implements Iterable<PathStep> {
   readonly #indexOfLabel = new Map<string, Map<number, number>>();
   readonly #chains: (WaitChain | null)[] = [];
   readonly #guesses = new Set<number>();
+  /** The latest first, and none within another. */
+  readonly #unknownLoops: UnknownLoopEnd[] = [];
   readonly #locations = new Map<SourceIndex, SourceLocation | null>();
 
   constructor(trace: Trace) {
@@ -60,6 +64,11 @@ export class StepList implements Iterable<PathStep> {
   /** Sets `isGuess` of the first step. */
   markGuess(): void {
     this.#guesses.add(this.length - 1);
+  }
+
+  /** Sets `unknownLoop` of the steps in the time of a loop. To be called before they are added. */
+  markUnknownLoop(loop: UnknownLoopEnd): void {
+    if (loop.endNs <= (this.#unknownLoops.at(-1)?.startNs ?? Infinity)) this.#unknownLoops.push(loop);
   }
 
   /** From the start of the first step to the end of the last one. */
@@ -89,6 +98,7 @@ export class StepList implements Iterable<PathStep> {
       endNs: this.#endNs.at(at),
       row: this.#rowKind.at(at) < 0 ? null : { kind: rowKinds[this.#rowKind.at(at)], index: this.#rowIndex.at(at) },
       chain: this.#chains[this.#chain.at(at)],
+      ...this.#unknownLoopAt(this.#endNs.at(at)),
     };
     if (this.#isAhead.at(at) === 1) return { ...step, isAhead: true };
     return this.#guesses.has(at) ? { ...step, isGuess: true } : step;
@@ -96,6 +106,13 @@ export class StepList implements Iterable<PathStep> {
 
   *[Symbol.iterator](): Generator<PathStep> {
     for (let position = 0; position < this.length; position++) yield this.stepAt(position);
+  }
+
+  #unknownLoopAt(endNs: Nanoseconds): Pick<PathStep, 'unknownLoop'> | undefined {
+    const loops = this.#unknownLoops;
+    const loop = loops.at(countBefore(loops.length, (at) => loops[at].startNs >= endNs));
+    const unknownLoop = loop !== undefined && endNs <= loop.endNs ? this.#locationOf(loop.source) : null;
+    return unknownLoop === null ? undefined : { unknownLoop };
   }
 
   #intern(what: PathStep['what'], name: string, source: SourceIndex): number {

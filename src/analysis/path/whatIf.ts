@@ -22,7 +22,10 @@ import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { mayBeInContact, partWithContacts } from '../runContacts.ts';
 import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
-import { dependenciesOf } from './dependencies.ts';
+import { dependenciesOf, isOfLoop } from './dependencies.ts';
+import type { Dependency } from './directDependencies.ts';
+import { idleTasksOf, loopEndsOf } from './loopEnds.ts';
+import { periodicTasks } from './periodicWork.ts';
 import { waiterOf } from './waiters.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
@@ -34,9 +37,11 @@ interface Speedup {
 /** For predictions that the user has not asked for, and that must not delay anything. */
 const maxQuickSlices = 30_000;
 
+type Edge = Point & Pick<Dependency, 'loop'>;
+
 /** The lists are indexed by block. */
 interface BlockGraph {
-  readonly dependencies: readonly (readonly Point[])[];
+  readonly dependencies: readonly (readonly Edge[])[];
   readonly dependents: readonly (readonly SliceIndex[] | undefined)[];
   /** Between these times, the block waited for something outside of the graph, such as a timer or the network. */
   readonly delayedFromNs: Float64Array;
@@ -112,6 +117,8 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
       speedup.delays.set(block, sinceNs);
       for (const earlier of dependencies[block]) {
         if (earlier.atNs <= sinceNs) continue;
+        // A loop that sleeps less does not get its change earlier.
+        if (earlier.loop !== undefined && isOfLoop(trace, earlier.loop, waits.task[wait])) continue;
         if (!speedup.code.has(earlier.block)) speedup.code.set(earlier.block, sinceNs);
         pending.push(earlier.block);
       }
@@ -153,7 +160,7 @@ function lengthOf(fromNs: Nanoseconds, toNs: Nanoseconds, halvedFromNs = toNs): 
 const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
   const { slices, events } = trace;
   const required = requiredWork(trace);
-  const dependencies = new Array<readonly Point[]>(slices.count);
+  const dependencies = new Array<readonly Edge[]>(slices.count);
   const dependents = new Array<SliceIndex[] | undefined>(slices.count);
   const [delayedFromNs, delayedToNs] = [new Float64Array(slices.count), new Float64Array(slices.count)];
   for (const own of blocksOf(trace)) {
@@ -191,15 +198,18 @@ function requiredWork(trace: Trace): Point[][] {
 }
 
 /** By task: 1 if it repeats for as long as the program runs, or was started by such a task. A shorter run would have less of it. */
-function findBackground({ tasks }: Trace): Uint8Array {
+function findBackground(trace: Trace): Uint8Array {
+  const { tasks } = trace;
+  const [isPeriodic, isIdle] = [periodicTasks(trace), idleTasksOf(trace)];
   const isBackground = new Uint8Array(tasks.count);
-  for (let task = tasks.count - 1; task >= 0; task--) {
-    const [kind, outcome, parent] = [taskKinds[tasks.kind[task]], outcomes[tasks.outcome[task]], tasks.parent[task]];
-    const isCutOff = outcome === 'pending' || outcome === 'cancelled';
-    if (kind === 'interval' || (isCutOff && (kind === 'timer' || kind === 'async function'))) isBackground[task] = 1;
-    // A timer that starts itself again.
-    if (isBackground[task] && kind === 'timer' && tasks.lane[parent] === tasks.lane[task]) isBackground[parent] = 1;
+  for (let task = 0; task < tasks.count; task++) {
+    const [kind, outcome] = [taskKinds[tasks.kind[task]], outcomes[tasks.outcome[task]]];
+    const isCutOff = (outcome === 'pending' || outcome === 'cancelled') && (kind === 'timer' || kind === 'async function');
+    // Without a record, an interval that has stopped itself may still have waited for a flag.
+    const mayPoll = kind === 'interval' && !endedLoops(trace).has(task);
+    if (isPeriodic[task] || isCutOff || mayPoll || isBackground[tasks.parent[task]]) isBackground[task] = 1;
   }
-  for (let task = 0; task < tasks.count; task++) if (isBackground[tasks.parent[task]]) isBackground[task] = 1;
-  return isBackground;
+  return isBackground.map((value, task) => value || isIdle[task]);
 }
+
+const endedLoops = oncePerTrace((trace) => new Set(loopEndsOf(trace).map(({ task }) => task)));

@@ -691,6 +691,13 @@ const rows = {
   failureSent: { requestNs: 'time', isArrivalExact: 'flag' },
   /** An item of a batch, counted from 0, has another outcome than the activity that is about to end. */
   batchItemEnded: { activity: 'number', item: 'number', outcome: activityOutcomes as typeof activityOutcomes },
+  /**
+   * The loop at the site has ended or found work, because the last code before `changedNs` has changed its condition. Its rounds had not
+   * changed it themselves since `idleSinceNs`; 0 if the last one had. In a timer, the record is at the start of each tick after a change.
+   */
+  conditionChanged: { changedNs: 'time', idleSinceNs: 'time' },
+  /** The loop from `startNs` has ended, and the tracer could not read why. In a timer, the record is at the start of each tick. */
+  loopEndUnknown: { startNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -12,6 +12,7 @@ import { createGeneratorProbes } from './generators/generatorProbes.ts';
 import { libraryProbesOf } from './handoffs/libraryProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
 import { callStackOf, withInstances } from './instances/installInstances.ts';
+import { createLoopProbes } from './loops/loopProbes.ts';
 import { createHandlerProbe } from './messages/handlerProbe.ts';
 import { listenersOf } from './messages/listeners.ts';
 import { withLateSenders } from './messages/names/naming.ts';
@@ -42,10 +43,11 @@ export const asyncCalls: Feature = {
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
     const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
     const H = createHandlerProbe(tracer);
+    const loops = createLoopProbes(tracer);
     const ofTasks = debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer);
     const findColumn: FindOriginalColumn = (script, line, column) => originalColumn(loading?.columnEditsOf(script) ?? {}, line, column);
     installProbes(
-      { ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, originalColumn: findColumn, Q: libraryProbesOf(tracer) },
+      { ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, loops, originalColumn: findColumn, Q: libraryProbesOf(tracer) },
       loading?.instrumentBundled,
     );
     return {

@@ -54,6 +54,8 @@ export class Recorder extends TaskRecorder {
   removePromiseHooks: () => void = () => {};
   /** Called after that, for work of the tracer that can wait until the program is done. */
   afterEnd: () => void = () => {};
+  /** Called at the start of each callback and reaction, after the clock is read. Set by loops/loopProbes.ts while a loop waits. */
+  beforeCode: (() => void) | undefined;
   /** Requests a closer look. Set by watch/installLevels.ts. */
   lookCloser: (reason: LookReason) => void = () => {};
   /** Whether a test has started in this thread. */

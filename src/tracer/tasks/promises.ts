@@ -199,6 +199,7 @@ export class Promises {
     const clock = recorder.clock;
     clock.now(ranSinceReading.microtasks);
     recorder.startReaction(promise);
+    recorder.beforeCode?.();
     clock.ran = ranSinceReading.program;
   }
 

@@ -55,6 +55,8 @@ export interface Probes extends StateProbes, CallbackProbes {
   readonly G?: GeneratorProbes;
   /** A synchronous function starts, in a project with `skipFiles`. */
   readonly H?: (site: number) => void;
+  /** For the loops that another call can end: see loops/loopProbes.ts. */
+  readonly loops?: object;
   /** For the code of libraries: see handoffs/libraryProbes.ts. */
   readonly Q?: object;
   /** Only with `--instances`: see instances/installInstances.ts. */

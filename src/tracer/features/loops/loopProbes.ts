@@ -1,0 +1,117 @@
+// The probes of the loops and timers that another call can end: see transform/conditions.
+//
+// While such a loop waits, its condition is read at the start of each callback and reaction. That shows which one has changed it, in
+// whatever file or package, and a write costs nothing.
+
+import { guarded } from '../../base/guard.ts';
+import { dataProperty, isObject } from '../../base/properties.ts';
+import type { Tracer } from '../../sources/feature.ts';
+import { ConditionValues, type ReadOperands } from './conditionValues.ts';
+import { WatchedLoop } from './watchedLoop.ts';
+
+interface LoopHandle {
+  round(): void;
+  end(): void;
+}
+
+export interface LoopProbes {
+  /** The first round of a loop starts. */
+  start(site: number, read: ReadOperands, isOpaque: number): LoopHandle;
+  /** A timer has been started, whose callback decides whether it repeats. */
+  timer<T>(site: number, read: ReadOperands, isOpaque: number, timer: T): T;
+}
+
+/** Only the call or the timer keeps its loop alive, because the program may wait for them to be garbage collected. */
+interface Entry {
+  readonly loop: WeakRef<WatchedLoop>;
+  readonly timer: WeakRef<object> | undefined;
+  isOver: boolean;
+}
+
+/** A reading takes about 0.3 µs. It has to be earned by this much time, so that all of them take under 1 % of it. */
+const nsPerReading = 50e3;
+const maxSavedReadings = 2000;
+/** In readings. */
+const costOfStart = 8;
+const maxLoops = 32;
+/** A loop that is not read gets a record only if it has lasted so long. */
+const minUnreadNs = 10e6;
+const part = 'loops';
+const ignored: LoopHandle = { round() {}, end() {} };
+
+export function createLoopProbes({ recorder, resources }: Tracer): LoopProbes {
+  const { clock } = recorder;
+  const loopsByTimer = new WeakMap<object, WatchedLoop>();
+  let entries: Entry[] = [];
+  /** The readings so far are paid for at this time. */
+  let paidNs = Number.NEGATIVE_INFINITY;
+  let hasMissedReading = false;
+  const pay = (readings: number): boolean => {
+    if (paidNs > clock.time) return false;
+    paidNs = Math.max(paidNs, clock.time - maxSavedReadings * nsPerReading) + readings * nsPerReading;
+    return true;
+  };
+
+  const readAll = (): void => {
+    let hasEnded = false;
+    for (const entry of entries) {
+      const loop = entry.isOver ? undefined : entry.loop.deref();
+      const timer = entry.timer?.deref();
+      if (loop === undefined || dataProperty(timer, '_destroyed') === true) entry.isOver = hasEnded = true;
+      if (loop === undefined) continue;
+      loop.read(hasMissedReading);
+      if (timer !== undefined && timer === resources.current()) startTick(loop);
+    }
+    hasMissedReading = false;
+    if (hasEnded) entries = entries.filter(({ isOver }) => !isOver);
+    if (entries.length === 0) recorder.beforeCode = undefined;
+  };
+  const startTick = (loop: WatchedLoop): void => {
+    // The reactions after a callback can have its resource.
+    if (recorder.isReactionPending) return;
+    loop.recordEnd();
+    loop.forgetChanges();
+    loop.startRound();
+  };
+  const beforeCode = (): void => {
+    if (pay(entries.length)) guarded(part, readAll);
+    else hasMissedReading = true;
+  };
+  const watch = (site: number, read: ReadOperands, isOpaque: number, timer?: object): { loop: WatchedLoop; entry?: Entry } => {
+    const canRead = entries.length < maxLoops && pay(costOfStart);
+    const loop = new WatchedLoop(recorder, site, canRead ? new ConditionValues(read) : undefined, isOpaque === 1);
+    if (!canRead) return { loop };
+    const entry = { loop: new WeakRef(loop), timer: timer && new WeakRef(timer), isOver: false };
+    entries.push(entry);
+    recorder.beforeCode = beforeCode;
+    return { loop, entry };
+  };
+
+  const startLoop = (site: number, read: ReadOperands, isOpaque: number): LoopHandle => {
+    const { loop, entry } = watch(site, read, isOpaque);
+    const startNs = clock.time;
+    const round = (): void => loop.startRound();
+    const end = (): void => {
+      if (entry !== undefined) entry.isOver = true;
+      // An `await` has thrown, and the task has no record of its resumption yet.
+      if (!recorder.hasFullDetail || recorder.isReactionPending) return;
+      if (hasMissedReading) loop.read(true);
+      if (entry !== undefined || clock.time - startNs >= minUnreadNs) loop.recordEnd();
+    };
+    return { round: () => guarded(part, round), end: () => guarded(part, end) };
+  };
+  const startTimer = (site: number, read: ReadOperands, isOpaque: number, timer: unknown): void => {
+    // A fake timer has no callback of its own.
+    if (!isObject(timer) || dataProperty(timer, '_destroyed') !== false) return;
+    const { loop } = watch(site, read, isOpaque, timer);
+    loopsByTimer.set(timer, loop);
+    loop.startRound();
+  };
+  return {
+    start: (site, read, isOpaque) => (recorder.hasFullDetail ? (guarded(part, startLoop, site, read, isOpaque) ?? ignored) : ignored),
+    timer(site, read, isOpaque, timer) {
+      if (recorder.hasFullDetail) guarded(part, startTimer, site, read, isOpaque, timer);
+      return timer;
+    },
+  };
+}
