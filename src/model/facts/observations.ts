@@ -691,6 +691,8 @@ const rows = {
   failureSent: { requestNs: 'time', isArrivalExact: 'flag' },
   /** An item of a batch, counted from 0, has another outcome than the activity that is about to end. */
   batchItemEnded: { activity: 'number', item: 'number', outcome: activityOutcomes as typeof activityOutcomes },
+  /** The site has waited from `startNs` until now for a child process. `name`: the function and the program, as in `execSync git`. */
+  syncChild: { startNs: 'time', name: 'text' },
   /**
    * The loop at the site has ended or found work, because the last code before `changedNs` has changed its condition. Its rounds had not
    * changed it themselves since `idleSinceNs`; 0 if the last one had. In a timer, the record is at the start of each tick after a change.
