@@ -119,7 +119,7 @@ export function synchronousCodeIn(trace: Trace, thread: ThreadIndex, { fromNs, t
 }
 
 /** The function whose call of `Atomics.wait` has taken most of a time, with the line of that call. */
-function sleepingCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): LongCallback | undefined {
+export function sleepingCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): LongCallback | undefined {
   const { waits, tasks, strings } = trace;
   const wait = sleeperIn(trace, thread, fromNs, toNs);
   return wait < 0 ? undefined : { name: strings[tasks.name[waits.task[wait]]], location: sourceLocation(trace, waits.source[wait]) };
