@@ -111,7 +111,7 @@ a wait pauses for a heap snapshot, which shows what can still end the wait.
                Do not pause the process for a heap snapshot
   --what-if FILE:LINE
                Predict how much earlier the run would end if the waits at
-               this line were half as long
+               this line, or the async function there, took half as long
   --from 90s   Search only the part of the run after its first 90 seconds
   --to 2m      Search only the part before this time
 

@@ -6,7 +6,7 @@ import { findAncestor } from '../ancestors.ts';
 import type { Point } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Dependency, directDependenciesOf } from './directDependencies.ts';
-import { type LoopEnd, loopEndsOf } from './loopEnds.ts';
+import { isInIdleRound, type LoopEnd, loopEndsOf } from './loopEnds.ts';
 
 /** Between a change and the end of its loop. */
 const maxSearchedBlocks = 10_000;
@@ -27,25 +27,31 @@ export function isOfLoop(trace: Trace, loop: LoopEnd, task: TaskIndex): boolean 
 const withChanges = oncePerTrace((trace) => {
   const found = new Map<SliceIndex, readonly Dependency[]>();
   for (const loop of loopEndsOf(trace)) {
-    const first = loop.idleSince === null ? -1 : firstBlockAfterChange(trace, loop);
-    if (first >= 0) found.set(first, afterIdleRounds(trace, loop, first));
-    else found.set(loop.block, afterWork(loop, found.get(loop.block) ?? directDependenciesOf(trace, loop.block)));
+    const [first, ...later] = loop.idleSince === null ? [] : blocksAfterChange(trace, loop);
+    if (first === undefined) {
+      found.set(loop.block, afterWork(loop, found.get(loop.block) ?? directDependenciesOf(trace, loop.block)));
+      continue;
+    }
+    found.set(first, afterIdleRounds(trace, loop, first));
+    // A call that resumes also depends on the start of its wait.
+    const isNeeded = ({ block }: Dependency): boolean => block >= first || !isInIdleRound(trace, block);
+    for (const block of later) found.set(block, directDependenciesOf(trace, block).filter(isNeeded));
   }
   return found;
 });
 
-/** Of the blocks that have led to the end of a loop. −1 if they follow from the change anyway, as when it wakes the loop. */
-function firstBlockAfterChange(trace: Trace, loop: LoopEnd): SliceIndex {
+/** The loop's blocks that have led to its end, in order of time. None if they follow from the change anyway, as when it wakes the loop. */
+function blocksAfterChange(trace: Trace, loop: LoopEnd): readonly SliceIndex[] {
   const [change] = loop.changes;
-  let first = -1;
+  const blocks: SliceIndex[] = [];
   for (let block = loop.block, count = 0; count < maxSearchedBlocks; count++) {
-    if (block > change.block && isOfLoop(trace, loop, trace.slices.task[block])) first = block;
+    if (block > change.block && isOfLoop(trace, loop, trace.slices.task[block])) blocks.push(block);
     const latest = directDependenciesOf(trace, block).at(0);
-    if (latest === undefined || latest.atNs < change.atNs) return latest?.block === change.block && !latest.isPresumed ? -1 : first;
-    if (latest.block === change.block) return latest.isPresumed ? first : -1;
+    if (latest?.block === change.block && !latest.isPresumed) return [];
+    if (latest === undefined || latest.block === change.block || latest.atNs < change.atNs) return blocks.reverse();
     block = latest.block;
   }
-  return -1;
+  return [];
 }
 
 function afterIdleRounds(trace: Trace, loop: LoopEnd, block: SliceIndex): readonly Dependency[] {

@@ -1,17 +1,21 @@
-// What halving the waits at a line would save, as reports show it.
+// What halving the waits or the function at a line would save, as reports show it.
 
 import { functionCodes } from '../../model/codes.ts';
+import { sumOf } from '../../model/sumOf.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { runLengthOf } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { waitLength } from '../time/selfTime.ts';
+import { codeAtLine } from './codeAtLine.ts';
 import { threadOfLastRun } from './criticalPath.ts';
 import { waiterOf } from './waiters.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from './whatIf.ts';
 
 export interface Prediction {
   readonly place: SourceLocation;
-  /** The number of waits at the line. */
+  /** The number of waits at the line; 0 if the function that starts there is halved instead. */
   readonly waits: number;
   readonly savedNs: Nanoseconds;
 }
@@ -19,9 +23,17 @@ export interface Prediction {
 const maxLines = 3;
 const minPartOfRun = 1 / 20;
 
-/** Null if no wait has ended at the line, or the saving is unknown. */
+/** For the waits at a line, or the function that starts there, whichever took longer. Null if there is neither, or the saving is unknown. */
 export function predictLine(trace: Trace, line: Omit<SourceLocation, 'column'>): Prediction | null {
   const waits = waitsAtLine(trace, line);
+  const code = codeAtLine(trace, line);
+  if (code.ns <= sumOf(waits, (wait) => waitLength(trace, wait))) return predictWaits(trace, waits);
+  const place = sourceLocation(trace, code.source);
+  const savedNs = savingIfHalved(trace, code);
+  return place === null || savedNs === null ? null : { place, waits: 0, savedNs: Math.round(savedNs) };
+}
+
+function predictWaits(trace: Trace, waits: readonly WaitIndex[]): Prediction | null {
   const place = waits.length === 0 ? null : sourceLocation(trace, waiterOf(trace, waits[0]).source);
   const savedNs = place && savingIfHalved(trace, waits);
   // An `await` and the timer that it waits for can be on one line.
@@ -40,5 +52,5 @@ export function predictLongestWaits(
   const minNs = runLengthOf(trace, threadOfLastRun(trace)) * minPartOfRun;
   const long = waits.filter(({ ns }) => ns >= minNs);
   const lines = new Map(long.flatMap(({ location }) => (location === null ? [] : [[`${location.file}:${location.line}`, location]])));
-  return [...lines.values()].slice(0, maxLines).flatMap((line) => predictLine(trace, line) ?? []);
+  return [...lines.values()].slice(0, maxLines).flatMap((line) => predictWaits(trace, waitsAtLine(trace, line)) ?? []);
 }

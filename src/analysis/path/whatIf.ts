@@ -1,4 +1,4 @@
-// Predicts how much earlier a run would end if some of its waits were half as long, by simulating its graph of waits.
+// Predicts how much earlier a run would end if some of its waits, or a function, took half as long, by simulating its graph of waits.
 //
 // Halving a wait of the critical path need not save that half, because another branch can become the longest:
 //
@@ -21,6 +21,7 @@ import { unpolledFrom } from '../blocks/busyTurns.ts';
 import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { mayBeInContact, partWithContacts } from '../runContacts.ts';
+import { type CodeAtLine, timeUntil } from './codeAtLine.ts';
 import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
 import { dependenciesOf, isOfLoop } from './dependencies.ts';
 import type { Dependency } from './directDependencies.ts';
@@ -32,6 +33,8 @@ import { waiterOf } from './waiters.ts';
 interface Speedup {
   readonly delays: Map<SliceIndex, Nanoseconds>;
   readonly code: Map<SliceIndex, Nanoseconds>;
+  /** A function that takes half as long in all of its calls. */
+  readonly ofFunction?: CodeAtLine;
 }
 
 /** For predictions that the user has not asked for, and that must not delay anything. */
@@ -72,11 +75,12 @@ export function canPredictQuickly(trace: Trace, of?: ThreadIndex): boolean {
  * Null if the user's code would end much earlier, but a callback of Node.js or a library would not: no record says whether that one follows
  * from the waits, as the closing of a pipe does.
  */
-export function savingIfHalved(trace: Trace, waits: readonly WaitIndex[], of?: ThreadIndex): Nanoseconds | null {
+export function savingIfHalved(trace: Trace, halvable: readonly WaitIndex[] | CodeAtLine, of?: ThreadIndex): Nanoseconds | null {
   const last = lastPointOfRun(trace, of);
   if (last === null) return 0;
   const required = blockGraphOf(trace).required[threadOfSlice(trace, last.block)];
-  const halved = simulate(trace, speedupOf(trace, waits));
+  const speedup = 'byBlock' in halvable ? { ...speedupOf(trace, []), ofFunction: halvable } : speedupOf(trace, halvable);
+  const halved = simulate(trace, speedup);
   // Comparing two simulations cancels most of what the model gets wrong about the order of blocks.
   const savingAt = (ends: readonly Point[]): Nanoseconds => Math.max(0, unchanged(trace)(ends) - halved(ends)) || 0;
   const savedNs = savingAt([last, ...required]);
@@ -128,7 +132,7 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
 }
 
 /** Each thread runs its blocks one at a time, in the order in which they become ready. The result says when all points have passed; NaN if there is a cycle. */
-function simulate(trace: Trace, { delays, code }: Speedup): (points: readonly Point[]) => Nanoseconds {
+function simulate(trace: Trace, { delays, code, ofFunction }: Speedup): (points: readonly Point[]) => Nanoseconds {
   const { slices, threads } = trace;
   const { dependencies, dependents, delayedFromNs, delayedToNs } = blockGraphOf(trace);
   const readyNs = new Float64Array(slices.count);
@@ -136,7 +140,7 @@ function simulate(trace: Trace, { delays, code }: Speedup): (points: readonly Po
   const fulfilled = new Uint32Array(slices.count);
   const idleFromNs = new Float64Array(threads.length);
   const queue = new PriorityQueue<number>((a, b) => (readyNs[a] - readyNs[b] || a - b) < 0);
-  const timeOf = ({ block, atNs }: Point): Nanoseconds => startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block));
+  const timeOf = ({ block, atNs }: Point): Nanoseconds => startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block)) - timeUntil(ofFunction?.byBlock.get(block), atNs) / 2;
   const latestOf = (points: readonly Point[]): Nanoseconds => points.reduce((latest, point) => Math.max(latest, timeOf(point)), 0);
   const release = (block: SliceIndex): void => {
     readyNs[block] = latestOf(dependencies[block]) + lengthOf(delayedFromNs[block], delayedToNs[block], delays.get(block));

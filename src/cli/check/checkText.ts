@@ -91,6 +91,8 @@ export function cpuNoteLines({ cpuNote }: CheckReport, { width }: TextStyle): re
 }
 
 export function predictionText({ waits, savedNs }: Prediction, place: string): string {
+  const effect = `the run would end ${savedNs < 1e6 ? 'no' : formatDuration(savedNs)} earlier`;
+  if (waits === 0) return `If the function at ${place} ran twice as fast, ${effect}.`;
   const subject = waits === 1 ? 'the wait' : `the ${formatCount(waits)} waits`;
-  return `If ${subject} at ${place} were half as long, the run would end ${savedNs < 1e6 ? 'no' : formatDuration(savedNs)} earlier.`;
+  return `If ${subject} at ${place} were half as long, ${effect}.`;
 }

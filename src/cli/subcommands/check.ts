@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { pidsWithLongWaits } from '../../analysis/left/findLeft.ts';
+import { codeAtLine } from '../../analysis/path/codeAtLine.ts';
 import { type Prediction, predictLine } from '../../analysis/path/predictions.ts';
 import { canPredict, waitsAtLine } from '../../analysis/path/whatIf.ts';
 import { requestSnapshots } from '../../host/holders/requestSnapshot.ts';
@@ -140,9 +141,10 @@ function predictOption(trace: Trace, option: string): Prediction {
     );
   const [file, ...more] = filesNamed(trace, name);
   if (more.length > 0) throw new UsageError(printable(`--what-if: ${name} can be ${file} or ${more[0]}; use a longer path`));
-  if (file === undefined || waitsAtLine(trace, { file, line: Number(line) }).length === 0)
-    throw new UsageError(`--what-if: no wait ended at ${option}; use the line of an await or a timer`);
-  const prediction = predictLine(trace, { file, line: Number(line) });
+  const place = { file: file ?? '', line: Number(line) };
+  if (file === undefined || (waitsAtLine(trace, place).length === 0 && codeAtLine(trace, place).ns === 0))
+    throw new UsageError(`--what-if: no wait ended at ${option}; use the line of an await or a timer, or the first line of an async function`);
+  const prediction = predictLine(trace, place);
   if (prediction === null)
     throw new UsageError(
       `--what-if: the effect is unknown, because the trace does not show whether the last callbacks depend on ${option}`,

@@ -54,8 +54,8 @@ export class Recorder extends TaskRecorder {
   removePromiseHooks: () => void = () => {};
   /** Called after that, for work of the tracer that can wait until the program is done. */
   afterEnd: () => void = () => {};
-  /** Called at the start of each callback and reaction, after the clock is read. Set by loops/loopProbes.ts while a loop waits. */
-  beforeCode: (() => void) | undefined;
+  /** Called before each reaction, and after the record of each callback's start. Set by loops/loopProbes.ts while a loop waits. */
+  beforeCode: ((isCallback: boolean) => void) | undefined;
   /** Requests a closer look. Set by watch/installLevels.ts. */
   lookCloser: (reason: LookReason) => void = () => {};
   /** Whether a test has started in this thread. */

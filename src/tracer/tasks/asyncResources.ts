@@ -223,7 +223,7 @@ export class RecordedResources {
     // Only now, so that the file shows which callback has ended the wait.
     recorder.resumeBuffering();
     this.follower?.before(executionAsyncResource());
-    if (this.depth === 1) recorder.beforeCode?.();
+    if (this.depth === 1) recorder.beforeCode?.(true);
     if (this.#tickWatcher !== undefined && this.depth === 1) {
       if (!isKnownTick) this.#tickWatcher = undefined;
       else if (this.#tickWatcher.trigger === triggerAsyncId()) this.#tickWatcher.before(executionAsyncResource());

@@ -197,9 +197,9 @@ export class Promises {
   #before(promise: Promise<unknown>): void {
     const recorder = this.#recorder;
     const clock = recorder.clock;
+    recorder.beforeCode?.(false);
     clock.now(ranSinceReading.microtasks);
     recorder.startReaction(promise);
-    recorder.beforeCode?.();
     clock.ran = ranSinceReading.program;
   }
 

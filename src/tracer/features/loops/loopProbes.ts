@@ -52,29 +52,27 @@ export function createLoopProbes({ recorder, resources }: Tracer): LoopProbes {
     return true;
   };
 
-  const readAll = (): void => {
+  const readAll = (isCallback: boolean): void => {
     let hasEnded = false;
     for (const entry of entries) {
       const loop = entry.isOver ? undefined : entry.loop.deref();
       const timer = entry.timer?.deref();
       if (loop === undefined || dataProperty(timer, '_destroyed') === true) entry.isOver = hasEnded = true;
       if (loop === undefined) continue;
-      loop.read(hasMissedReading);
-      if (timer !== undefined && timer === resources.current()) startTick(loop);
+      loop.read(hasMissedReading, isCallback);
+      if (isCallback && timer !== undefined && timer === resources.current()) startTick(loop);
     }
     hasMissedReading = false;
     if (hasEnded) entries = entries.filter(({ isOver }) => !isOver);
     if (entries.length === 0) recorder.beforeCode = undefined;
   };
   const startTick = (loop: WatchedLoop): void => {
-    // The reactions after a callback can have its resource.
-    if (recorder.isReactionPending) return;
     loop.recordEnd();
     loop.forgetChanges();
     loop.startRound();
   };
-  const beforeCode = (): void => {
-    if (pay(entries.length)) guarded(part, readAll);
+  const beforeCode = (isCallback: boolean): void => {
+    if (pay(entries.length)) guarded(part, readAll, isCallback);
     else hasMissedReading = true;
   };
   const watch = (site: number, read: ReadOperands, isOpaque: number, timer?: object): { loop: WatchedLoop; entry?: Entry } => {
@@ -95,7 +93,7 @@ export function createLoopProbes({ recorder, resources }: Tracer): LoopProbes {
       if (entry !== undefined) entry.isOver = true;
       // An `await` has thrown, and the task has no record of its resumption yet.
       if (!recorder.hasFullDetail || recorder.isReactionPending) return;
-      if (hasMissedReading) loop.read(true);
+      if (hasMissedReading) loop.read(true, false);
       if (entry !== undefined || clock.time - startNs >= minUnreadNs) loop.recordEnd();
     };
     return { round: () => guarded(part, round), end: () => guarded(part, end) };

@@ -45,10 +45,11 @@ export class WatchedLoop {
   }
 
   /** To be called at the start of each callback and reaction. A change is that of the code before it, unless a call was missed. */
-  read(isLate: boolean): void {
+  read(isLate: boolean, isCallback: boolean): void {
     if (this.#values?.update()) {
       if (this.#isRunning || isLate) this.#noteWork();
-      else this.#noteChange();
+      // Short reactions share a reading of the clock, so only a new one tells them apart.
+      else this.#noteChange(isCallback ? this.#recorder.clock.time : this.#recorder.now());
       this.#hasLateChange = isLate;
     }
     this.#isRunning = false;
@@ -73,8 +74,8 @@ export class WatchedLoop {
     return this.#changes.length > 0 && this.#changeRound >= this.#round - 1;
   }
 
-  #noteChange(): void {
-    this.#changes = [...this.#changes.slice(1 - maxChanges), Math.floor(this.#recorder.clock.time) - 1];
+  #noteChange(seenNs: number): void {
+    this.#changes = [...this.#changes.slice(1 - maxChanges), Math.floor(seenNs) - 1];
     this.#changeRound = this.#round;
   }
 
