@@ -1,11 +1,11 @@
 // Runs generated programs with each of their parts halved in turn. `check` must name the part that gains most, and predict that gain.
 //
 // HALVING_RUNS is the number of programs, SOAK_SEED the seed of the first, and HALVING_JOBS how many run at once. With HALVING_FOLDER, the
-// programs, traces and gains stay there, and a later run measures only the gains that are missing. It needs `sleep`.
+// programs, traces and gains stay there, and a later run measures only what is missing. It needs `sleep`.
 
 import { execFile } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -18,8 +18,9 @@ const runs = Number(process.env.HALVING_RUNS ?? 100);
 const firstSeed = Number(process.env.SOAK_SEED ?? randomInt(1e9));
 const jobs = Number(process.env.HALVING_JOBS ?? 2);
 const minShare = 0.95;
-/** A busy machine only makes a run longer, so the shortest of these counts. */
-const repeats = 3;
+/** A busy machine only makes a run longer. So a program is repeated until its two shortest runs agree, and the shortest counts. */
+const maxRepeats = 8;
+const maxSpreadMs = 6;
 
 interface Verdict {
   readonly text: string;
@@ -60,7 +61,8 @@ async function judge(folder: string, seed: number): Promise<Verdict> {
   if (!existsSync(measured)) writeFileSync(measured, JSON.stringify(await measureGains(file, parts)));
   const gains = JSON.parse(readFileSync(measured, 'utf8')) as Gains;
 
-  const trace = await recordUndisturbed(file);
+  const trace = join(folder, `${seed}.ctrace`);
+  if (!existsSync(trace)) await record(file, trace);
   const line = (await check(trace))?.time?.main?.place?.line;
   const savedNs = line === undefined ? undefined : (await check(trace, '--what-if', `${file}:${line}`))?.whatIf[0]?.savedNs;
   const predictedMs = savedNs === undefined ? undefined : Math.round(savedNs / 1e6);
@@ -73,21 +75,27 @@ async function judge(folder: string, seed: number): Promise<Verdict> {
 }
 
 async function measureGains(file: string, parts: readonly Part[]): Promise<Gains> {
-  const shortestMs = new Map<number, number>();
-  for (let repeat = 0; repeat < repeats; repeat++)
-    for (const line of [0, ...parts.map((part) => part.line)])
-      shortestMs.set(line, Math.min(shortestMs.get(line) ?? Infinity, Number(await node([file], { HALVED: `${line}` }))));
-  return Object.fromEntries(parts.map(({ line }) => [line, Math.round(shortestMs.get(0)! - shortestMs.get(line)!)]));
+  const durationMs = async (line: number): Promise<number> => (await shortestRun(() => node([file], { HALVED: `${line}` }))).ms;
+  const wholeMs = await durationMs(0);
+  const gains: Record<number, number> = {};
+  for (const { line } of parts) gains[line] = Math.round(wholeMs - (await durationMs(line)));
+  return gains;
 }
 
-/** @returns the trace of the shortest run */
-async function recordUndisturbed(file: string): Promise<string> {
-  const recorded: { trace: string; ms: number }[] = [];
-  for (let repeat = 0; repeat < repeats; repeat++) {
-    const trace = `${file}.${repeat}.ctrace`;
-    recorded.push({ trace, ms: Number(await node([commandLine, 'run', '--quiet', '--out', trace, file])) });
+async function record(file: string, trace: string): Promise<void> {
+  const { repeat } = await shortestRun((each) => node([commandLine, 'run', '--quiet', '--out', `${file}.${each}.ctrace`, file]));
+  renameSync(`${file}.${repeat}.ctrace`, trace);
+}
+
+/** `run` returns what the program has printed. */
+async function shortestRun(run: (repeat: number) => Promise<string>): Promise<{ repeat: number; ms: number }> {
+  const sorted: { repeat: number; ms: number }[] = [];
+  const isSettled = (): boolean => sorted.length > 1 && sorted[1]!.ms - sorted[0]!.ms <= maxSpreadMs;
+  for (let repeat = 0; repeat < maxRepeats && !isSettled(); repeat++) {
+    sorted.push({ repeat, ms: Number(await run(repeat)) });
+    sorted.sort((a, b) => a.ms - b.ms);
   }
-  return recorded.reduce((best, each) => (each.ms < best.ms ? each : best)).trace;
+  return sorted[0]!;
 }
 
 /** Undefined if `check` refuses to predict. */

@@ -66,7 +66,7 @@ const timer: Work = (writer, ms) =>
     writer.pick(['async function $() { await sleep(MS); }', 'async function $() { await new Promise((done) => setTimeout(done, MS)); }']),
   );
 const child: Work = (writer, ms) => writer.addPart('child', ms, "async function $() { await promisify(execFile)('sleep', [String(MS / 1000)]); }");
-const compute: Work = (writer, ms) => writer.addPart('compute', ms, 'async function $() { spin(MS); }');
+const compute: Work = (writer, ms) => writer.addPart('compute', ms, 'async function $() { for (const end = performance.now() + MS; performance.now() < end; ); }');
 const item: Work = (writer, ms) => writer.pick([timer, timer, compute])(writer, ms);
 
 /** One of the two takes the whole time. */
