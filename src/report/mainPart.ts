@@ -1,6 +1,7 @@
 // Says in one clause where the time of a run went. The terminal, the timeline and the agents' tools all use this clause.
 
 import { withInputsOnPath } from '../analysis/calls/callInputs.ts';
+import { minPartOfRun } from '../analysis/path/mayExplainRun.ts';
 import type { StepList } from '../analysis/path/stepList.ts';
 import { mainPartOf, type RunTime } from '../analysis/workload/runTime.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
@@ -17,8 +18,13 @@ import { describeOwnShortage } from './cpuShortage.ts';
 export function describeMainPart(trace: Trace, { parts, path }: RunTime, durationNs: Nanoseconds): string | null {
   const shortage = describeOwnShortage(trace, parts);
   if (shortage !== null) return shortage;
-  const main = mainPartOf(parts, durationNs);
-  return main === undefined ? null : t('of which {0} went into {1}', formatDuration(main.ns), costOfPart(trace, main, path));
+  const main = mainPartOf(trace, parts, durationNs);
+  if (main === undefined) return null;
+
+  const clause = t('of which {0} went into {1}', formatDuration(main.ns), costOfPart(trace, main, path));
+  const loop = path.longestUnknownLoop();
+  if (!loop?.location || loop.ns < durationNs * minPartOfRun) return clause;
+  return t('{0}; it is unknown what ended the loop at {1}', clause, shortLocation(loop.location));
 }
 
 /** What the time of a part went into, with its line. With `path`, a call that has taken most of the part is shown with its inputs. */

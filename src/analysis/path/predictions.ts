@@ -1,12 +1,14 @@
 // What halving the waits or the function at a line would save, as reports show it.
 
 import { functionCodes } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { sumOf } from '../../model/sumOf.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { runLengthOf } from '../../model/trace/runs.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { waitLength } from '../time/selfTime.ts';
 import { codeAtLine } from './codeAtLine.ts';
 import { threadOfLastRun } from './criticalPath.ts';
@@ -20,6 +22,13 @@ export interface Prediction {
   readonly savedNs: Nanoseconds;
 }
 
+interface PlacedTime {
+  readonly location: SourceLocation | null;
+  readonly ns: Nanoseconds;
+}
+
+/** Predictions are not exact enough to prefer a smaller part for less. */
+const minAdvantage = 1.05;
 const maxLines = 3;
 const minPartOfRun = 1 / 20;
 
@@ -46,11 +55,37 @@ function predictWaits(trace: Trace, waits: readonly WaitIndex[]): Prediction | n
 /** Empty for a large trace. @param waits - the parts of the run's critical path that are waits, the longest first */
 export function predictLongestWaits(
   trace: Trace,
-  waits: readonly { location: SourceLocation | null; ns: Nanoseconds }[],
+  waits: readonly PlacedTime[],
 ): readonly Prediction[] {
   if (!canPredictQuickly(trace)) return [];
   const minNs = runLengthOf(trace, threadOfLastRun(trace)) * minPartOfRun;
   const long = waits.filter(({ ns }) => ns >= minNs);
   const lines = new Map(long.flatMap(({ location }) => (location === null ? [] : [[`${location.file}:${location.line}`, location]])));
   return [...lines.values()].slice(0, maxLines).flatMap((line) => predictWaits(trace, waitsAtLine(trace, line)) ?? []);
+}
+
+/** By line. Several reports of a trace ask for the same ones. */
+const knownSavings = oncePerTrace(() => new Map<string, Nanoseconds | undefined>());
+
+/**
+ * The largest part, unless halving a smaller one would clearly gain more, because other work runs beside the largest.
+ * @param parts - of the run's critical path, the largest first
+ */
+export function partWithMostGain<Part extends PlacedTime>(trace: Trace, parts: readonly Part[]): Part | undefined {
+  const savingOf = ({ location }: Part): Nanoseconds | undefined => {
+    if (location === null) return undefined;
+    return entryOf(knownSavings(trace), `${location.file}:${location.line}`, () => predictLine(trace, location)?.savedNs);
+  };
+  let best = parts.at(0);
+  let bestNs = parts.length > 1 && canPredictQuickly(trace) ? savingOf(parts[0]) : undefined;
+  if (bestNs === undefined) return best;
+
+  bestNs *= minAdvantage;
+  for (const part of parts.slice(1)) {
+    const savedNs = part.ns / 2 > bestNs ? (savingOf(part) ?? 0) : 0;
+    if (savedNs <= bestNs) continue;
+    best = part;
+    bestNs = savedNs;
+  }
+  return best;
 }

@@ -3,6 +3,7 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { PagedColumn } from '../../model/columns/pagedColumn.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -69,6 +70,16 @@ export class StepList implements Iterable<PathStep> {
   /** Sets `unknownLoop` of the steps in the time of a loop. To be called before they are added. */
   markUnknownLoop(loop: UnknownLoopEnd): void {
     if (loop.endNs <= (this.#unknownLoops.at(-1)?.startNs ?? Infinity)) this.#unknownLoops.push(loop);
+  }
+
+  /** Of the loops on the path whose end is unknown, the one that has taken most time in all. */
+  longestUnknownLoop(): { readonly location: SourceLocation | null; readonly ns: Nanoseconds } | undefined {
+    const bySource = Map.groupBy(this.#unknownLoops, ({ source }) => source);
+    const sums = Array.from(bySource, ([source, own]) => ({
+      location: this.#locationOf(source),
+      ns: sumOf(own, ({ startNs, endNs }) => endNs - startNs),
+    }));
+    return sums.sort((a, b) => b.ns - a.ns).at(0);
   }
 
   /** From the start of the first step to the end of the last one. */

@@ -11,6 +11,7 @@ import { searchCriticalPath } from '../path/criticalPath.ts';
 import { endsArbitrarily } from '../path/endsArbitrarily.ts';
 import { minPartOfRun } from '../path/mayExplainRun.ts';
 import type { PathStep } from '../path/pathSteps.ts';
+import { partWithMostGain } from '../path/predictions.ts';
 import { StepList } from '../path/stepList.ts';
 import type { Pausable } from '../pausable.ts';
 import { type LabeledTime, labelTime } from './labelTime.ts';
@@ -111,11 +112,11 @@ export function* timeOfRun(trace: Trace): Pausable<RunTime> {
 }
 
 /** The part that every report names first. Undefined if no part has taken enough of `durationNs` to explain it. */
-export function mainPartOf(parts: readonly TimePart[], durationNs: Nanoseconds): TimePart | undefined {
+export function mainPartOf(trace: Trace, parts: readonly TimePart[], durationNs: Nanoseconds): TimePart | undefined {
   const isOrdinaryStartup = (part: TimePart): boolean =>
     isStartup(part) && (part.kind === 'start' || part.ns - (part.cpuWaitNs ?? 0) < minNotableStartupNs);
   const workNs = durationNs - totalTime(parts.filter(isOrdinaryStartup));
   const largest = parts.find((part) => !isOrdinaryStartup(part));
   if (largest === undefined || workNs < durationNs * minWorkShare) return undefined;
-  return largest.ns >= durationNs * minPartOfRun ? largest : undefined;
+  return partWithMostGain(trace, parts.filter((part) => !isOrdinaryStartup(part) && part.ns >= durationNs * minPartOfRun));
 }

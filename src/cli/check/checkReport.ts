@@ -236,7 +236,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
 function clauseOnTime(trace: Trace, run: RunTime): string | null {
   const { ended, durationNs } = trace.header;
   if (hasCauseOfEnding(trace, collectFindings(trace))) return null;
-  const main = mainPartOf(run.parts, durationNs);
+  const main = mainPartOf(trace, run.parts, durationNs);
   const isKilledAfterWait = ended?.signal && main?.longest.row?.kind === 'wait' && lastWaitOf(run)?.id !== main.id;
   return isKilledAfterWait ? null : describeMainPart(trace, run, durationNs);
 }

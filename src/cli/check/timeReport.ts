@@ -43,6 +43,8 @@ export interface ReportedStep extends OffCpu {
   readonly ns: Nanoseconds;
   /** What its name does not say, such as the command of a service, the reason of a back-off, or the package that ran. */
   readonly detail?: string;
+  /** The loop in which the step lies, if it is unknown what has ended that loop. */
+  readonly unknownLoop?: SourceLocation;
 }
 
 interface CheckedTime {
@@ -60,7 +62,7 @@ const minStepShare = 1 / 1000;
 /** `isBrief`: the report prints only the largest part. */
 export function checkTime(trace: Trace, isBrief: boolean): CheckedTime {
   const run = isBrief && !mayExplainRun(trace) ? new RunTime(trace) : withoutPauses(timeOfRun(trace));
-  const ofRun = reportTime(trace, 'run', run.parts, mainPartOf(run.parts, trace.header.durationNs));
+  const ofRun = reportTime(trace, 'run', run.parts, mainPartOf(trace, run.parts, trace.header.durationNs));
   if (!isServer(trace)) return { run, time: ofRun, workload: describeWorkload(trace, null) };
   if (isBrief && trace.slices.count > maxBriefSlices)
     return { run, time: ofRun, workload: describeServerLoad(trace) ?? describeWorkload(trace, null) };
@@ -136,5 +138,6 @@ function reportStep({ first: { step, label }, time }: JoinedSteps): ReportedStep
     ...(blockedNs && { blockedNs: Math.round(blockedNs) }),
     ...(offCpuNs && { offCpuNs: Math.round(offCpuNs) }),
     ...(detail && { detail }),
+    ...(step.unknownLoop && { unknownLoop: step.unknownLoop }),
   };
 }

@@ -14,6 +14,7 @@ const getterAt = (prototype: object, key: string): Getter => [prototype, key, ge
 export class ConditionValues {
   // Captured at startup, because the program may replace them, and the tracer does.
   static readonly #getters: readonly Getter[] = [
+    getterAt(AbortController.prototype, 'signal'),
     getterAt(AbortSignal.prototype, 'aborted'),
     getterAt(getPrototypeOf(new globalThis.Set()), 'size'),
     getterAt(getPrototypeOf(new globalThis.Map()), 'size'),

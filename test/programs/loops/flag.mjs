@@ -1,0 +1,4 @@
+export let isStopped = false;
+export const stop = () => {
+  isStopped = true;
+};
