@@ -15,7 +15,7 @@ import { type Pausable, withoutPauses } from '../pausable.ts';
 import { stopSnapshotFrom } from '../stopDelay.ts';
 import { endlessStallOf } from '../traceEnd.ts';
 import { mayHaveEnded } from '../waitGraph/unfinishedCalls.ts';
-import { lastWorkUpTo } from './lastWork.ts';
+import { lastWorkUpTo, resultBefore } from './lastWork.ts';
 import { PathSearch } from './pathSearch.ts';
 import type { StepList } from './stepList.ts';
 
@@ -96,7 +96,9 @@ function boundsUpTo(trace: Trace, last: Point): Bounds {
   if (typeof ended?.code !== 'number') return boundsOfUnfinished(trace, launchedBy(trace, first, signalNs ?? last.atNs), 0, durationNs);
   const launched = signalNs === null ? first : launchedBy(trace, first, signalNs);
   const isCutOff = launched !== first && trace.threads[launched].exitCode === null;
-  return isCutOff ? boundsOfUnfinished(trace, launched, 0, durationNs) : { fromNs: 0, toNs: last.atNs, last, open: [] };
+  if (isCutOff) return boundsOfUnfinished(trace, launched, 0, durationNs);
+  const result = resultBefore(trace, last);
+  return { fromNs: 0, toNs: result.atNs, last: result, open: [] };
 }
 
 function boundsOfSpan(trace: Trace, span: SpanIndex): Bounds {

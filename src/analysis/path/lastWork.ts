@@ -4,9 +4,11 @@ import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { busyBefore } from '../account/readiness.ts';
-import { blockOf, blocksOf, endOfBlock, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
+import { arrivalsIn } from '../blocks/arrivals.ts';
+import { blockOf, blocksOf, endOfBlock, nextInBlock, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isPeriodic } from './periodicWork.ts';
@@ -27,6 +29,24 @@ export function lastWorkUpTo(trace: Trace, last: SliceIndex): Point | null {
     if (!isInternalTimer(trace, block)) return endOfBlock(trace, block);
   }
   return endOfBlock(trace, last);
+}
+
+/**
+ * The user's code that has produced the result of a run, if only the cleanup of Node.js has followed it at once, such as the closing of a
+ * child's pipes. Otherwise `last`. A path from that cleanup would pass no `await`.
+ */
+export function resultBefore(trace: Trace, last: Point): Point {
+  const { slices, tasks } = trace;
+  let hasSkippedHandle = false;
+  for (let block = last.block, skipped = 0; block >= 0 && skipped < maxSkippedBlocks; block = blockOf(trace, block, -1), skipped++) {
+    const task = slices.task[block];
+    if (last.atNs - slices.endNs.at(block) > maxSkippedNs || isPeriodic(trace, block)) break;
+    const isAwaiting = taskKinds[tasks.kind[task]] === 'root' && slices.previous[block] >= 0;
+    if (isAwaiting || isUserCall(trace, task)) return hasSkippedHandle ? endOfBlock(trace, block)! : last;
+    if (arrivalsIn(trace, block).length > 0 || nextInBlock(trace, block) >= 0) break;
+    hasSkippedHandle ||= taskKinds[tasks.kind[task]] === 'io';
+  }
+  return last;
 }
 
 /**

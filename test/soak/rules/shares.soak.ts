@@ -40,7 +40,6 @@ const phases = {
   timersBehindCode: (ms) => many(20, async () => { for (let at = 0; at < 5; at++) { await sleep(1); spin(ms / 100); } }),
   async sleepBesideCode(ms) {
     let isOver = false;
-    // Nothing awaits this loop: that its end depends on the timer, through a variable, has no record. See src/analysis/README.md.
     void (async () => { while (!isOver) { spin(1); await turn(); } })();
     const waited = await timed(() => sleep(ms));
     isOver = true;

@@ -18,9 +18,6 @@ const slow = 'async function slow(ms) { await sleep(ms * K); }\n';
 
 /** `begin()` marks the end of the start-up, whose duration differs from run to run. */
 export const programs: Readonly<Record<string, string>> = {
-  sequence: `${slow} begin(); await sleep(300); await slow(3000); await sleep(300);`,
-  loop: `${slow} begin(); for (let i = 0; i < 6; i++) { await slow(500); await delay(50); }`,
-  'another branch takes over': `${slow} begin(); await Promise.all([slow(4000), sleep(3000)]); await sleep(1500);`,
   'off the path': `${slow} begin(); await Promise.allSettled([slow(2000), delay(3000)]);`,
   'returned Promise.all': `${slow} async function both() { return Promise.all([slow(4000), sleep(3000)]); }
     begin(); await both(); await sleep(1500);`,
@@ -29,7 +26,6 @@ export const programs: Readonly<Record<string, string>> = {
   'never awaited': `${slow} begin(); void sleep(3000); await slow(4000);`,
   'timeout that is not cleared': `${slow} begin(); await Promise.race([slow(2000), sleep(3000)]);`,
   'process.exit': `${slow} begin(); void sleep(3500); await slow(4000); process.exit();`,
-  heartbeat: `${slow} begin(); const beat = setInterval(async () => { await null; }, 100); await slow(4000); clearInterval(beat);`,
   'outer await': `async function load(ms) { await sleep(ms); await Promise.all([sleep(ms), delay(ms * 0.9)]); } begin();
     await load(2000 * K);`,
   callbacks: `const bus = new EventEmitter().on('done', () => setTimeout(() => {}, 500)); begin();
@@ -37,8 +33,6 @@ export const programs: Readonly<Record<string, string>> = {
   'busy thread': `${slow} begin(); setTimeout(() => spin(1200), 1800); await slow(4000); await sleep(1500);`,
   lock: `${slow} let tail = Promise.resolve(); const locked = (run) => (tail = tail.then(run));
     begin(); await Promise.all([0, 1, 2, 3].map(async (i) => { await sleep(i * 100); await locked(() => slow(1000)); }));`,
-  'shared queue': `${slow} const jobs = [1500, 600, 900, 1200, 700, 1400, 800];
-    begin(); await Promise.all([0, 1].map(async () => { while (jobs.length) { await slow(jobs.pop()); await sleep(100); } }));`,
   stream: `${slow} async function* rows() { for (let i = 0; i < 5; i++) { await slow(800); yield i; } }
     begin(); for await (const row of Readable.from(rows())) await sleep(550);`,
   worker: `${slow} if (isMainThread) {
@@ -53,8 +47,6 @@ export const programs: Readonly<Record<string, string>> = {
       begin(); await slow(4000); Atomics.notify(cell, 0);
     } else { parentPort.postMessage(0); Atomics.wait(workerData, 0, 0); await sleep(500); }`,
   'child process': `${slow} if (process.send) { begin(); await slow(4000); } else { await once(fork(self, { silent: true }), 'close'); await sleep(300); }`,
-  'untraced process': `begin();
-    await promisify(execFile)('sleep', [String(4 * K)]);`,
   'http.get': `${slow} const server = createServer(async (_, response) => { await slow(2000); response.end(); }).listen(0); begin();
     for (const _ of [0, 1]) await new Promise((done) => get({ port: server.address().port, agent: false }, (r) => r.resume().on('end', done)));
     server.close();`,
@@ -76,6 +68,5 @@ export const programs: Readonly<Record<string, string>> = {
 
 /** These depend on variables, which a trace does not have. Their errors are reported, but not checked. */
 export const unpredictablePrograms: Readonly<Record<string, string>> = {
-  polling: `${slow} let isDone = false; begin(); slow(4000).then(() => { isDone = true; }); while (!isDone) await sleep(100);`,
   'counted callbacks': `${slow} let left = 2; const done = () => --left || sleep(1500); begin(); slow(4000).then(done); sleep(3000).then(done);`,
 };

@@ -170,6 +170,13 @@ describe('criticalPath', () => {
     expect([...criticalPath(trace)].some(({ name }) => name === 'f')).toBe(hasWork);
   });
 
+  it('starts at the result, if only a handle has closed right after it', () => {
+    const answers = 'before(c) settle(p) init(n,TickObject) after(c) before(n) after(n) resume(f) exit(f)';
+    const start = 'init(c,PROCESSWRAP) init(h,PIPEWRAP) enter(f) promise(p) await(f,p)';
+    const trace = traceFromText(`A: ${start} ${idle(200)} ${answers} before(h) after(h) exit`, normalExit);
+    expect([...criticalPath(trace)].at(-1)).toMatchObject({ what: 'ran', name: 'f' });
+  });
+
   it('leads to the code that may have terminated an idle worker', () => {
     const main = `A: spawn(B) init(w,WORKER) ${sleeps} ${wakes} before(w) join(B) after(w) exit`;
     const trace = traceFromText(`${main}\nB:          b1 exit`, normalExit);
