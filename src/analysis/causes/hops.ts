@@ -5,7 +5,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { arrivalsIn, originOf } from '../blocks/arrivals.ts';
 import type { Point } from '../blocks/blocks.ts';
-import { type Dependency, dependenciesOf } from '../path/dependencies.ts';
+import { type Dependency, directDependenciesOf } from '../path/directDependencies.ts';
 
 export interface Hop extends Dependency {
   /** The start of the block that the hop leads to, or an arrival in it. */
@@ -22,7 +22,7 @@ export function hopsInto(trace: Trace, { block, atNs }: Point): readonly Hop[] {
     const to = { block, atNs: events.timeNs.at(event) };
     return from === null || from.block === block ? [] : [{ ...from, what, event, isPresumed: false, to }];
   });
-  const others = dependenciesOf(trace, block).flatMap((dependency, at): Hop[] => {
+  const others = directDependenciesOf(trace, block).flatMap((dependency, at): Hop[] => {
     const isArrival = dependency.event >= 0 && dependency.what !== 'started';
     if (isArrival && arrived.length > 0) return [];
     // A block is ready only after its latest dependency.

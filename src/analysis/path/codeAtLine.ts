@@ -27,7 +27,8 @@ export interface CodeAtLine {
 export function codeAtLine(trace: Trace, { file, line }: Omit<SourceLocation, 'column'>): CodeAtLine {
   const { slices, tasks, sources, strings } = trace;
   const sourceOf = (slice: SliceIndex): SourceIndex => tasks.source[slices.task[slice]];
-  const isAtLine = (slice: SliceIndex): boolean => sources.line[sourceOf(slice)] === line && strings[sources.file[sourceOf(slice)]] === file;
+  const isAtLine = (slice: SliceIndex): boolean =>
+    sources.line[sourceOf(slice)] === line && strings[sources.file[sourceOf(slice)]] === file;
   const byBlock = new Map<SliceIndex, readonly Stretch[]>();
   let source = 0;
   let ns = 0;

@@ -53,10 +53,7 @@ function predictWaits(trace: Trace, waits: readonly WaitIndex[]): Prediction | n
 }
 
 /** Empty for a large trace. @param waits - the parts of the run's critical path that are waits, the longest first */
-export function predictLongestWaits(
-  trace: Trace,
-  waits: readonly PlacedTime[],
-): readonly Prediction[] {
+export function predictLongestWaits(trace: Trace, waits: readonly PlacedTime[]): readonly Prediction[] {
   if (!canPredictQuickly(trace)) return [];
   const minNs = runLengthOf(trace, threadOfLastRun(trace)) * minPartOfRun;
   const long = waits.filter(({ ns }) => ns >= minNs);
@@ -77,10 +74,10 @@ export function partWithMostGain<Part extends PlacedTime>(trace: Trace, parts: r
     return entryOf(knownSavings(trace), `${location.file}:${location.line}`, () => predictLine(trace, location)?.savedNs);
   };
   let best = parts.at(0);
-  let bestNs = parts.length > 1 && canPredictQuickly(trace) ? savingOf(parts[0]) : undefined;
-  if (bestNs === undefined) return best;
+  const firstNs = parts.length > 1 && canPredictQuickly(trace) ? savingOf(parts[0]) : undefined;
+  if (firstNs === undefined) return best;
 
-  bestNs *= minAdvantage;
+  let bestNs = firstNs * minAdvantage;
   for (const part of parts.slice(1)) {
     const savedNs = part.ns / 2 > bestNs ? (savingOf(part) ?? 0) : 0;
     if (savedNs <= bestNs) continue;

@@ -140,7 +140,8 @@ function simulate(trace: Trace, { delays, code, ofFunction }: Speedup): (points:
   const fulfilled = new Uint32Array(slices.count);
   const idleFromNs = new Float64Array(threads.length);
   const queue = new PriorityQueue<number>((a, b) => (readyNs[a] - readyNs[b] || a - b) < 0);
-  const timeOf = ({ block, atNs }: Point): Nanoseconds => startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block)) - timeUntil(ofFunction?.byBlock.get(block), atNs) / 2;
+  const timeOf = ({ block, atNs }: Point): Nanoseconds =>
+    startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block)) - timeUntil(ofFunction?.byBlock.get(block), atNs) / 2;
   const latestOf = (points: readonly Point[]): Nanoseconds => points.reduce((latest, point) => Math.max(latest, timeOf(point)), 0);
   const release = (block: SliceIndex): void => {
     readyNs[block] = latestOf(dependencies[block]) + lengthOf(delayedFromNs[block], delayedToNs[block], delays.get(block));

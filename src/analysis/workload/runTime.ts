@@ -118,5 +118,8 @@ export function mainPartOf(trace: Trace, parts: readonly TimePart[], durationNs:
   const workNs = durationNs - totalTime(parts.filter(isOrdinaryStartup));
   const largest = parts.find((part) => !isOrdinaryStartup(part));
   if (largest === undefined || workNs < durationNs * minWorkShare) return undefined;
-  return partWithMostGain(trace, parts.filter((part) => !isOrdinaryStartup(part) && part.ns >= durationNs * minPartOfRun));
+  return partWithMostGain(
+    trace,
+    parts.filter((part) => !isOrdinaryStartup(part) && part.ns >= durationNs * minPartOfRun),
+  );
 }

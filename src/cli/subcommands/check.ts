@@ -143,7 +143,9 @@ function predictOption(trace: Trace, option: string): Prediction {
   if (more.length > 0) throw new UsageError(printable(`--what-if: ${name} can be ${file} or ${more[0]}; use a longer path`));
   const place = { file: file ?? '', line: Number(line) };
   if (file === undefined || (waitsAtLine(trace, place).length === 0 && codeAtLine(trace, place).ns === 0))
-    throw new UsageError(`--what-if: no wait ended at ${option}; use the line of an await or a timer, or the first line of an async function`);
+    throw new UsageError(
+      `--what-if: no wait ended at ${option}; use the line of an await or a timer, or the first line of an async function`,
+    );
   const prediction = predictLine(trace, place);
   if (prediction === null)
     throw new UsageError(

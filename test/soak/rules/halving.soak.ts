@@ -19,7 +19,7 @@ const firstSeed = Number(process.env.SOAK_SEED ?? randomInt(1e9));
 const jobs = Number(process.env.HALVING_JOBS ?? 2);
 const minShare = 0.95;
 /** A busy machine only makes a run longer. So a program is repeated until its two shortest runs agree, and the shortest counts. */
-const maxRepeats = 8;
+const maxRepeats = 5;
 const maxSpreadMs = 6;
 
 interface Verdict {

@@ -65,8 +65,10 @@ const timer: Work = (writer, ms) =>
     ms,
     writer.pick(['async function $() { await sleep(MS); }', 'async function $() { await new Promise((done) => setTimeout(done, MS)); }']),
   );
-const child: Work = (writer, ms) => writer.addPart('child', ms, "async function $() { await promisify(execFile)('sleep', [String(MS / 1000)]); }");
-const compute: Work = (writer, ms) => writer.addPart('compute', ms, 'async function $() { for (const end = performance.now() + MS; performance.now() < end; ); }');
+const child: Work = (writer, ms) =>
+  writer.addPart('child', ms, "async function $() { await promisify(execFile)('sleep', [String(MS / 1000)]); }");
+const compute: Work = (writer, ms) =>
+  writer.addPart('compute', ms, 'async function $() { for (const end = performance.now() + MS; performance.now() < end; ); }');
 const item: Work = (writer, ms) => writer.pick([timer, timer, compute])(writer, ms);
 
 /** One of the two takes the whole time. */
@@ -89,7 +91,10 @@ const pool: Work = (writer, ms) => {
   const [workers, rounds] = [2 + writer.random(2), 2 + writer.random(3)];
   const job = writer.pick([timer, timer, child])(writer, ms / rounds);
   const worker = writer.add('worker', `async function $(jobs) { while (jobs.length > 0) { jobs.pop(); await ${job}(); } }`);
-  return writer.add('pool', `async function $() { const jobs = range(${workers * rounds}); await Promise.all(range(${workers}).map(() => ${worker}(jobs))); }`);
+  return writer.add(
+    'pool',
+    `async function $() { const jobs = range(${workers * rounds}); await Promise.all(range(${workers}).map(() => ${worker}(jobs))); }`,
+  );
 };
 
 const queue: Work = (writer, ms) => {
@@ -106,7 +111,10 @@ const queue: Work = (writer, ms) => {
     `for (;;) { const job = queue.jobs.shift(); if (job) { await ${use}(); continue; } if (queue.isClosed) break; ${idle}; }`,
   ]);
   const consume = writer.add('consume', `async function $(queue) { ${loop} }`);
-  return writer.add('queue', `async function $() { const queue = { jobs: [] }; await Promise.all([${produce}(queue), ${consume}(queue)]); }`);
+  return writer.add(
+    'queue',
+    `async function $() { const queue = { jobs: [] }; await Promise.all([${produce}(queue), ${consume}(queue)]); }`,
+  );
 };
 
 const stages: Work = (writer, ms) => {
@@ -134,7 +142,10 @@ const loops = [
 
 const besideLoop: Work = (writer, ms) => {
   const loop = writer.addPart('loop', 4 + writer.random(7), writer.pick(loops));
-  const main = writer.add('finish', `async function $(state) { await ${work(writer, ms)}(); state.isDone = true; state.controller.abort(); }`);
+  const main = writer.add(
+    'finish',
+    `async function $(state) { await ${work(writer, ms)}(); state.isDone = true; state.controller.abort(); }`,
+  );
   const both = writer.pick([
     `void ${loop}(state); await ${main}(state);`,
     `await Promise.all([${main}(state), ${loop}(state)]);`,

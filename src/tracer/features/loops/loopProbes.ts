@@ -21,7 +21,7 @@ export interface LoopProbes {
   timer<T>(site: number, read: ReadOperands, isOpaque: number, timer: T): T;
 }
 
-/** Only the call or the timer keeps its loop alive, because the program may wait for them to be garbage collected. */
+/** The references are weak, so that a heap snapshot does not show the tracer as the holder of a wait. */
 interface Entry {
   readonly loop: WeakRef<WatchedLoop>;
   readonly timer: WeakRef<object> | undefined;
