@@ -12,7 +12,7 @@ import { maxBreakNs, pointOfThread } from '../blocks/blocks.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { dependenciesOf } from '../path/dependencies.ts';
+import { directDependenciesOf } from '../path/directDependencies.ts';
 import { minShare } from '../services/serviceWaits.ts';
 import { callStartedAt } from './outgoingCalls.ts';
 
@@ -168,7 +168,7 @@ function* blocksBefore(trace: Trace, wait: WaitIndex): Generator<readonly [Slice
     yield [block, 'recorded'];
   }
   for (let count = 0; block >= 0 && count < maxPresumedBlocks; count++) {
-    const latest = dependenciesOf(trace, block).at(0);
+    const latest = directDependenciesOf(trace, block).at(0);
     if (latest === undefined || latest.event >= 0 || latest.atNs < fromNs) return;
     if (latest.what !== 'ready' && trace.slices.startNs.at(block) - latest.atNs >= maxBreakNs) return;
     block = latest.block;

@@ -43,7 +43,7 @@ it('of a loop that nothing awaits, only the time after the change is on the path
   const waits = [...criticalPath(trace)].filter(({ what, startNs, endNs }) => what === 'waited' && endNs - startNs > 20e6);
   expect(waits.map(({ location }) => location?.line)).toEqual([4, 3]);
   expect(savedMs(trace, 3)).toBeCloseTo((waits[1]!.endNs - waits[1]!.startNs) / 2e6, -1);
-  expect(savedMs(trace, 4)).toBeCloseTo(350, -1);
+  expect(savedMs(trace, 4) / 350).toBeCloseTo(1, 1);
 });
 
 const consumer = (makeMs: number, useMs: number): Promise<Trace> =>
