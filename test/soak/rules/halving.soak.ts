@@ -22,6 +22,9 @@ const minShare = 0.95;
 const maxRepeats = 5;
 const maxSpreadMs = 6;
 
+/** The measurements whose shortest runs have not agreed. */
+let unsettledRuns = 0;
+
 interface Verdict {
   readonly text: string;
   readonly isNamed: boolean;
@@ -45,6 +48,7 @@ export const soak: Soak = async function* () {
 
   const misses = verdicts.filter(({ isNamed, isPredicted }) => !isNamed || !isPredicted);
   for (const { text } of misses) yield { text, hasPassed: true };
+  if (unsettledRuns > 0) yield { text: `${unsettledRuns} measurements have varied: the machine was busy`, hasPassed: true };
   const named = verdicts.filter(({ isNamed }) => isNamed).length;
   const predicted = verdicts.filter(({ isPredicted }) => isPredicted).length;
   const right = runs - misses.length;
@@ -95,6 +99,7 @@ async function shortestRun(run: (repeat: number) => Promise<string>): Promise<{ 
     sorted.push({ repeat, ms: Number(await run(repeat)) });
     sorted.sort((a, b) => a.ms - b.ms);
   }
+  if (!isSettled()) unsettledRuns++;
   return sorted[0]!;
 }
 

@@ -5,6 +5,7 @@ import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { predictLine } from '../../../src/analysis/path/predictions.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
+import { isRightPrediction } from '../../support/halving/judge.ts';
 import { programFiles, storedCwd, traceOfRun } from '../../support/storedRuns.ts';
 
 const files = programFiles('loops', 'app.mjs', 'flag.mjs');
@@ -30,7 +31,7 @@ it.each(kinds)('the path leads to the work beside the loop "%s"', async (kind) =
 });
 
 it('a prediction for that work leaves out the rounds of all those loops', async () => {
-  expect(savedMs(await traceOfKinds(), lineOfWork) / kinds.length).toBeCloseTo(100, -1);
+  expect(isRightPrediction(100 * kinds.length, savedMs(await traceOfKinds(), lineOfWork))).toBe(true);
 });
 
 it('of a loop that nothing awaits, only the time after the change is on the path, and a prediction halves only that', async () => {
@@ -69,7 +70,7 @@ it('the report says so if a call hides what has ended a loop', async () => {
   const trace = await traceOf(
     'let isDone = false;',
     'const isReady = () => isDone;',
-    'setTimeout(() => { isDone = true; }, 500);',
+    'setTimeout(() => { isDone = true; }, 1500);',
     'while (!isReady()) await sleep(50);',
   );
   const { outcome, criticalPath: steps } = createCheckReport(trace, null);
@@ -81,7 +82,7 @@ it('a loop that counts or watches the clock has ended by itself', async () => {
   const trace = await traceOf(
     'let isStopped = false;',
     "process.on('SIGHUP', () => { isStopped = true; });",
-    'for (let round = 0; round < 5 && !isStopped; round++) await sleep(80);',
+    'for (let round = 0; round < 5 && !isStopped; round++) await sleep(250);',
     'for (const end = Date.now() + 200; Date.now() < end; ) await sleep(50);',
   );
   expect([...criticalPath(trace)].filter(({ unknownLoop }) => unknownLoop)).toEqual([]);
