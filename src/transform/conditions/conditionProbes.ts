@@ -64,7 +64,7 @@ function staysInRound(jump: IndexedPath, loop: Node): boolean {
   const { node } = jump;
   if (!is(node, 'BreakStatement', 'ContinueStatement')) return false;
   const isTarget = (each: Node): boolean => {
-    if (node.label) return is(each, 'LabeledStatement') && each.label.name === node.label.name;
+    if (node.label) return is(each, 'LabeledStatement') && lastSegment(each.label)?.name === lastSegment(node.label)?.name;
     return isLoop(each) || (is(each, 'SwitchStatement') && is(node, 'BreakStatement'));
   };
   return !contains(closest(jump, isTarget)?.node, loop);
@@ -98,7 +98,7 @@ function repeatedFunctionOf(call: IndexedPath<CallNode>, walk: Walk): IndexedPat
 
 /** `poll` for `poll`, `this.poll.bind(this)` and `() => this.poll()`. */
 function calledNameOf(callback: Node): string | undefined {
-  const body = is(callback, 'ArrowFunctionExpression') ? unwrap(callback.body) : undefined;
+  const body = is(callback, 'ArrowFunctionExpression') ? unwrap(callback.body!) : undefined;
   if (is(body, 'CallExpression')) return lastSegment(body.callee)?.name;
   const callee = is(callback, 'CallExpression') ? callback.callee : undefined;
   return lastSegment(is(callee, 'MemberExpression') && lastSegment(callee)?.name === 'bind' ? callee.object : callback)?.name;
