@@ -1,5 +1,6 @@
 // Finds the code that matters among the last blocks of a thread.
 
+import { functionCodes } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -8,7 +9,7 @@ import { isUserCall } from '../../model/userCode.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import { busyBefore } from '../account/readiness.ts';
 import { arrivalsIn } from '../blocks/arrivals.ts';
-import { blockOf, blocksOf, endOfBlock, nextInBlock, type Point, pointOfTask, threadOfSlice } from '../blocks/blocks.ts';
+import { blockOf, blocksOf, endOfBlock, nextInBlock, type Point, pointOfTask, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isPeriodic } from './periodicWork.ts';
@@ -32,7 +33,7 @@ export function lastWorkUpTo(trace: Trace, last: SliceIndex): Point | null {
 }
 
 /**
- * The user's code that has produced the result of a run, if only the cleanup of Node.js has followed it at once, such as the closing of a
+ * The function or module that has produced the result of a run, if only the cleanup of Node.js has followed it at once, such as the closing of a
  * child's pipes. Otherwise `last`. A path from that cleanup would pass no `await`.
  */
 export function resultBefore(trace: Trace, last: Point): Point {
@@ -41,9 +42,9 @@ export function resultBefore(trace: Trace, last: Point): Point {
   for (let block = last.block, skipped = 0; block >= 0 && skipped < maxSkippedBlocks; block = blockOf(trace, block, -1), skipped++) {
     const task = slices.task[block];
     if (last.atNs - slices.endNs.at(block) > maxSkippedNs || isPeriodic(trace, block)) break;
-    const isAwaiting = taskKinds[tasks.kind[task]] === 'root' && slices.previous[block] >= 0;
-    if (isAwaiting || isUserCall(trace, task)) return hasSkippedHandle ? endOfBlock(trace, block)! : last;
-    if (arrivalsIn(trace, block).length > 0 || nextInBlock(trace, block) >= 0) break;
+    const isAwaiting = waitBefore(trace, block) >= 0 && (functionCodes.has(tasks.kind[task]) || taskKinds[tasks.kind[task]] === 'root');
+    if (isAwaiting) return hasSkippedHandle ? endOfBlock(trace, block)! : last;
+    if (isUserCall(trace, task) || arrivalsIn(trace, block).length > 0 || nextInBlock(trace, block) >= 0) break;
     hasSkippedHandle ||= taskKinds[tasks.kind[task]] === 'io';
   }
   return last;

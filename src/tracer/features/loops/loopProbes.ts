@@ -5,6 +5,7 @@
 
 import { guarded } from '../../base/guard.ts';
 import { dataProperty, isObject } from '../../base/properties.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { ConditionValues, type ReadOperands } from './conditionValues.ts';
 import { WatchedLoop } from './watchedLoop.ts';
@@ -28,9 +29,9 @@ interface Entry {
   isOver: boolean;
 }
 
-/** A reading takes about 0.3 µs. It has to be earned by this much time, so that all of them take under 1 % of it. */
-const nsPerReading = 50e3;
-const maxSavedReadings = 2000;
+/** Each reading has to be earned by this much time, which bounds their share of it. */
+const nsPerReading = 100e3;
+const maxSavedReadings = 1000;
 /** In readings. */
 const costOfStart = 8;
 const maxLoops = 32;
@@ -75,10 +76,9 @@ export function createLoopProbes({ recorder, resources }: Tracer): LoopProbes {
     if (pay(entries.length)) guarded(part, readAll, isCallback);
     else hasMissedReading = true;
   };
-  const watch = (site: number, read: ReadOperands, isOpaque: number, timer?: object): { loop: WatchedLoop; entry?: Entry } => {
-    const canRead = entries.length < maxLoops && pay(costOfStart);
-    const loop = new WatchedLoop(recorder, site, canRead ? new ConditionValues(read) : undefined, isOpaque === 1);
-    if (!canRead) return { loop };
+  const mayWatch = (): boolean => entries.length < maxLoops && pay(costOfStart);
+  const watch = (site: number, read: ReadOperands, isOpaque: number, timer?: object): { loop: WatchedLoop; entry: Entry } => {
+    const loop = new WatchedLoop(recorder, site, new ConditionValues(read), isOpaque === 1);
     const entry = { loop: new WeakRef(loop), timer: timer && new WeakRef(timer), isOver: false };
     entries.push(entry);
     recorder.beforeCode = beforeCode;
@@ -87,14 +87,12 @@ export function createLoopProbes({ recorder, resources }: Tracer): LoopProbes {
 
   const startLoop = (site: number, read: ReadOperands, isOpaque: number): LoopHandle => {
     const { loop, entry } = watch(site, read, isOpaque);
-    const startNs = clock.time;
     const round = (): void => loop.startRound();
     const end = (): void => {
-      if (entry !== undefined) entry.isOver = true;
-      // An `await` has thrown, and the task has no record of its resumption yet.
-      if (!recorder.hasFullDetail || recorder.isReactionPending) return;
+      entry.isOver = true;
+      if (!mayRecordEnd(recorder)) return;
       if (hasMissedReading) loop.read(true, false);
-      if (entry !== undefined || clock.time - startNs >= minUnreadNs) loop.recordEnd();
+      loop.recordEnd();
     };
     return { round: () => guarded(part, round), end: () => guarded(part, end) };
   };
@@ -106,10 +104,41 @@ export function createLoopProbes({ recorder, resources }: Tracer): LoopProbes {
     loop.startRound();
   };
   return {
-    start: (site, read, isOpaque) => (recorder.hasFullDetail ? (guarded(part, startLoop, site, read, isOpaque) ?? ignored) : ignored),
+    start(site, read, isOpaque) {
+      if (!recorder.hasFullDetail) return ignored;
+      return mayWatch() ? (guarded(part, startLoop, site, read, isOpaque) ?? ignored) : new UnreadLoop(recorder, site);
+    },
     timer(site, read, isOpaque, timer) {
-      if (recorder.hasFullDetail) guarded(part, startTimer, site, read, isOpaque, timer);
+      if (recorder.hasFullDetail && mayWatch()) guarded(part, startTimer, site, read, isOpaque, timer);
       return timer;
     },
   };
+}
+
+/** Not after an `await` has thrown, because the task has no record of its resumption yet. */
+function mayRecordEnd(recorder: Recorder): boolean {
+  return recorder.hasFullDetail && !recorder.isReactionPending;
+}
+
+/** Most loops in hot code are beyond the budget, so this costs only one small object. */
+class UnreadLoop implements LoopHandle {
+  private readonly recorder: Recorder;
+  private readonly site: number;
+  private readonly startNs: number;
+
+  constructor(recorder: Recorder, site: number) {
+    this.recorder = recorder;
+    this.site = site;
+    this.startNs = recorder.clock.time;
+  }
+
+  round(): void {}
+
+  end(): void {
+    if (this.recorder.clock.time - this.startNs >= minUnreadNs && mayRecordEnd(this.recorder)) guarded(part, UnreadLoop.record, this);
+  }
+
+  private static record({ recorder, site, startNs }: UnreadLoop): void {
+    recorder.observe('loopEndUnknown', site, { startNs });
+  }
 }

@@ -12,7 +12,7 @@ const maxChanges = 16;
 export class WatchedLoop {
   readonly #recorder: Recorder;
   readonly #site: number;
-  readonly #values: ConditionValues | undefined;
+  readonly #values: ConditionValues;
   readonly #isOpaque: boolean;
   readonly #startNs: number;
   #round = 0;
@@ -28,8 +28,7 @@ export class WatchedLoop {
   /** The record of a change that has led to work. Between callbacks, a record would belong to no task. */
   #recordWork: (() => void) | undefined;
 
-  /** Without `values`, the loop is not read. */
-  constructor(recorder: Recorder, site: number, values: ConditionValues | undefined, isOpaque: boolean) {
+  constructor(recorder: Recorder, site: number, values: ConditionValues, isOpaque: boolean) {
     this.#recorder = recorder;
     this.#site = site;
     this.#values = values;
@@ -46,7 +45,7 @@ export class WatchedLoop {
 
   /** To be called at the start of each callback and reaction. A change is that of the code before it, unless a call was missed. */
   read(isLate: boolean, isCallback: boolean): void {
-    if (this.#values?.update()) {
+    if (this.#values.update()) {
       if (this.#isRunning || isLate) this.#noteWork();
       // Short reactions share a reading of the clock, so only a new one tells them apart.
       else this.#noteChange(isCallback ? this.#recorder.clock.time : this.#recorder.now());
@@ -60,7 +59,7 @@ export class WatchedLoop {
     this.#recordWork?.();
     this.#recordWork = undefined;
     const hasWaited = this.#followsChange();
-    const isHidden = this.#isOpaque || this.#hasLateChange || this.#values === undefined || this.#values.hasUnreadable;
+    const isHidden = this.#isOpaque || this.#hasLateChange || this.#values.hasUnreadable;
     if (hasWaited) this.#createRecord()();
     else if (isHidden) this.#recorder.observe('loopEndUnknown', this.#site, { startNs: this.#startNs });
   }
