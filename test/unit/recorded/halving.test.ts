@@ -8,10 +8,10 @@ import { generateHalvingProgram } from '../../support/halving/programs.ts';
 import { traceOfRun } from '../../support/storedRuns.ts';
 
 it.each<[number, Gains]>([
-  [2, {11: -2, 12: 5, 13: 7, 17: 336}],
-  [4, {11: 0, 12: 329}],
-  [7, {11: 183, 12: 21, 16: 64}],
-  [9, {11: 2, 12: 106, 15: 276}],
+  [2, { 11: -2, 12: 5, 13: 7, 17: 336 }],
+  [4, { 11: 0, 12: 329 }],
+  [7, { 11: 183, 12: 21, 16: 64 }],
+  [9, { 11: 2, 12: 106, 15: 276 }],
 ])('the program from the seed %i has its best part named, and that gain predicted', async (seed, gains) => {
   const trace = await traceOfRun({ files: { 'app.mjs': generateHalvingProgram(seed).source }, args: ['--level=full', 'app.mjs'] });
   const place = createCheckReport(trace, null).time!.main!.place!;

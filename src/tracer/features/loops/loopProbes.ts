@@ -138,7 +138,7 @@ class UnreadLoop implements LoopHandle {
     if (this.recorder.clock.time - this.startNs >= minUnreadNs && mayRecordEnd(this.recorder)) guarded(part, UnreadLoop.record, this);
   }
 
-  private static record({ recorder, site, startNs }: UnreadLoop): void {
-    recorder.observe('loopEndUnknown', site, { startNs });
+  private static record(loop: UnreadLoop): void {
+    loop.recorder.observe('loopEndUnknown', loop.site, { startNs: loop.startNs });
   }
 }
