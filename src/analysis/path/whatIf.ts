@@ -1,4 +1,4 @@
-// Predicts how much earlier a run would end if some of its waits were half as long, by simulating its graph of waits.
+// Predicts how much earlier a run would end if some of its waits, or a function, took half as long, by simulating its graph of waits.
 //
 // Halving a wait of the critical path need not save that half, because another branch can become the longest:
 //
@@ -21,22 +21,30 @@ import { unpolledFrom } from '../blocks/busyTurns.ts';
 import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { mayBeInContact, partWithContacts } from '../runContacts.ts';
+import { type CodeAtLine, timeUntil } from './codeAtLine.ts';
 import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
-import { dependenciesOf } from './dependencies.ts';
+import { dependenciesOf, isOfLoop } from './dependencies.ts';
+import type { Dependency } from './directDependencies.ts';
+import { idleTasksOf, loopEndsOf } from './loopEnds.ts';
+import { periodicTasks } from './periodicWork.ts';
 import { waiterOf } from './waiters.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
 interface Speedup {
   readonly delays: Map<SliceIndex, Nanoseconds>;
   readonly code: Map<SliceIndex, Nanoseconds>;
+  /** A function that takes half as long in all of its calls. */
+  readonly ofFunction?: CodeAtLine;
 }
 
 /** For predictions that the user has not asked for, and that must not delay anything. */
 const maxQuickSlices = 30_000;
 
+type Edge = Point & Pick<Dependency, 'loop'>;
+
 /** The lists are indexed by block. */
 interface BlockGraph {
-  readonly dependencies: readonly (readonly Point[])[];
+  readonly dependencies: readonly (readonly Edge[])[];
   readonly dependents: readonly (readonly SliceIndex[] | undefined)[];
   /** Between these times, the block waited for something outside of the graph, such as a timer or the network. */
   readonly delayedFromNs: Float64Array;
@@ -67,11 +75,12 @@ export function canPredictQuickly(trace: Trace, of?: ThreadIndex): boolean {
  * Null if the user's code would end much earlier, but a callback of Node.js or a library would not: no record says whether that one follows
  * from the waits, as the closing of a pipe does.
  */
-export function savingIfHalved(trace: Trace, waits: readonly WaitIndex[], of?: ThreadIndex): Nanoseconds | null {
+export function savingIfHalved(trace: Trace, halvable: readonly WaitIndex[] | CodeAtLine, of?: ThreadIndex): Nanoseconds | null {
   const last = lastPointOfRun(trace, of);
   if (last === null) return 0;
   const required = blockGraphOf(trace).required[threadOfSlice(trace, last.block)];
-  const halved = simulate(trace, speedupOf(trace, waits));
+  const speedup = 'byBlock' in halvable ? { ...speedupOf(trace, []), ofFunction: halvable } : speedupOf(trace, halvable);
+  const halved = simulate(trace, speedup);
   // Comparing two simulations cancels most of what the model gets wrong about the order of blocks.
   const savingAt = (ends: readonly Point[]): Nanoseconds => Math.max(0, unchanged(trace)(ends) - halved(ends)) || 0;
   const savedNs = savingAt([last, ...required]);
@@ -112,6 +121,8 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
       speedup.delays.set(block, sinceNs);
       for (const earlier of dependencies[block]) {
         if (earlier.atNs <= sinceNs) continue;
+        // A loop that sleeps less does not get its change earlier.
+        if (earlier.loop !== undefined && isOfLoop(trace, earlier.loop, waits.task[wait])) continue;
         if (!speedup.code.has(earlier.block)) speedup.code.set(earlier.block, sinceNs);
         pending.push(earlier.block);
       }
@@ -121,7 +132,7 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
 }
 
 /** Each thread runs its blocks one at a time, in the order in which they become ready. The result says when all points have passed; NaN if there is a cycle. */
-function simulate(trace: Trace, { delays, code }: Speedup): (points: readonly Point[]) => Nanoseconds {
+function simulate(trace: Trace, { delays, code, ofFunction }: Speedup): (points: readonly Point[]) => Nanoseconds {
   const { slices, threads } = trace;
   const { dependencies, dependents, delayedFromNs, delayedToNs } = blockGraphOf(trace);
   const readyNs = new Float64Array(slices.count);
@@ -129,7 +140,8 @@ function simulate(trace: Trace, { delays, code }: Speedup): (points: readonly Po
   const fulfilled = new Uint32Array(slices.count);
   const idleFromNs = new Float64Array(threads.length);
   const queue = new PriorityQueue<number>((a, b) => (readyNs[a] - readyNs[b] || a - b) < 0);
-  const timeOf = ({ block, atNs }: Point): Nanoseconds => startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block));
+  const timeOf = ({ block, atNs }: Point): Nanoseconds =>
+    startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block)) - timeUntil(ofFunction?.byBlock.get(block), atNs) / 2;
   const latestOf = (points: readonly Point[]): Nanoseconds => points.reduce((latest, point) => Math.max(latest, timeOf(point)), 0);
   const release = (block: SliceIndex): void => {
     readyNs[block] = latestOf(dependencies[block]) + lengthOf(delayedFromNs[block], delayedToNs[block], delays.get(block));
@@ -153,7 +165,7 @@ function lengthOf(fromNs: Nanoseconds, toNs: Nanoseconds, halvedFromNs = toNs): 
 const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
   const { slices, events } = trace;
   const required = requiredWork(trace);
-  const dependencies = new Array<readonly Point[]>(slices.count);
+  const dependencies = new Array<readonly Edge[]>(slices.count);
   const dependents = new Array<SliceIndex[] | undefined>(slices.count);
   const [delayedFromNs, delayedToNs] = [new Float64Array(slices.count), new Float64Array(slices.count)];
   for (const own of blocksOf(trace)) {
@@ -191,15 +203,18 @@ function requiredWork(trace: Trace): Point[][] {
 }
 
 /** By task: 1 if it repeats for as long as the program runs, or was started by such a task. A shorter run would have less of it. */
-function findBackground({ tasks }: Trace): Uint8Array {
+function findBackground(trace: Trace): Uint8Array {
+  const { tasks } = trace;
+  const [isPeriodic, isIdle] = [periodicTasks(trace), idleTasksOf(trace)];
   const isBackground = new Uint8Array(tasks.count);
-  for (let task = tasks.count - 1; task >= 0; task--) {
-    const [kind, outcome, parent] = [taskKinds[tasks.kind[task]], outcomes[tasks.outcome[task]], tasks.parent[task]];
-    const isCutOff = outcome === 'pending' || outcome === 'cancelled';
-    if (kind === 'interval' || (isCutOff && (kind === 'timer' || kind === 'async function'))) isBackground[task] = 1;
-    // A timer that starts itself again.
-    if (isBackground[task] && kind === 'timer' && tasks.lane[parent] === tasks.lane[task]) isBackground[parent] = 1;
+  for (let task = 0; task < tasks.count; task++) {
+    const [kind, outcome] = [taskKinds[tasks.kind[task]], outcomes[tasks.outcome[task]]];
+    const isCutOff = (outcome === 'pending' || outcome === 'cancelled') && (kind === 'timer' || kind === 'async function');
+    // Without a record, an interval that has stopped itself may still have waited for a flag.
+    const mayPoll = kind === 'interval' && !endedLoops(trace).has(task);
+    if (isPeriodic[task] || isCutOff || mayPoll || isBackground[tasks.parent[task]]) isBackground[task] = 1;
   }
-  for (let task = 0; task < tasks.count; task++) if (isBackground[tasks.parent[task]]) isBackground[task] = 1;
-  return isBackground;
+  return isBackground.map((value, task) => value || isIdle[task]);
 }
+
+const endedLoops = oncePerTrace((trace) => new Set(loopEndsOf(trace).map(({ task }) => task)));

@@ -697,6 +697,13 @@ const rows = {
   streamBridged: { thing: 'number', side: bridgeSides as typeof bridgeSides },
   /** At level `watch`, which records no messages: the method and the path of the slow or failed request that started at `requestNs`. */
   requestPath: { requestNs: 'time', route: 'text' },
+  /**
+   * The loop at the site has ended or found work, because the last code before `changedNs` has changed its condition. Its rounds had not
+   * changed it themselves since `idleSinceNs`; 0 if the last one had. In a timer, the record is at the start of each tick after a change.
+   */
+  conditionChanged: { changedNs: 'time', idleSinceNs: 'time' },
+  /** The loop from `startNs` has ended, and the tracer could not read why. In a timer, the record is at the start of each tick. */
+  loopEndUnknown: { startNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
