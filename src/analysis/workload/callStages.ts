@@ -3,7 +3,7 @@
 //     pipeline(rows, lookUp, file)      The tracer records that `lookUp` reads `rows`, and that Node.js pumps values into `file`.
 //                                       The generator that starts right then makes these values.
 
-import { coroutineCodes, reasonCode, taskCode } from '../../model/codes.ts';
+import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
@@ -37,7 +37,7 @@ export function linksOfBridge(trace: Trace, { thing, side, task, timeNs }: Obser
 /** The call that reads the stream, and then each call that iterates over the one before it. */
 function readersFrom(trace: Trace, first: TaskIndex): readonly TaskIndex[] {
   const { tasks } = trace;
-  const readers = coroutineCodes.has(tasks.kind[first]) ? [first] : [];
+  const readers = functionCodes.has(tasks.kind[first]) ? [first] : [];
   // The loop also visits what it adds.
   for (const reader of readers)
     if (isGenerator(trace, reader) && isIterating(trace, tasks.parent[reader])) readers.push(tasks.parent[reader]);
@@ -63,7 +63,7 @@ function isGenerator({ tasks }: Trace, task: TaskIndex): boolean {
 }
 
 function isIterating(trace: Trace, task: TaskIndex): boolean {
-  if (task < 0 || !coroutineCodes.has(trace.tasks.kind[task])) return false;
+  if (task < 0 || !functionCodes.has(trace.tasks.kind[task])) return false;
   const [first = -1] = waitsOf(trace, task);
   return trace.waits.reason[first] === reasonCode['for await'];
 }

@@ -55,3 +55,12 @@ it.each(['{ "traceEvents": [{ "pid": 1, "ph": "M", "cat": "__metadata" }] }', '{
     expect([code, readFileSync(join(folder, 'a.json'), 'utf8')]).toEqual([2, text]);
   },
 );
+
+it.each([
+  ['run.json', 'traceEvents'],
+  ['run.otlp.json', 'resourceSpans'],
+])('an export to %s takes its format from that name', async (out, field) => {
+  const folder = makeFolder();
+  await runCliHere(folder, 'export', stored, '-o', out);
+  expect(readFileSync(join(folder, out), 'utf8')).toContain(`"${field}"`);
+});

@@ -9,6 +9,7 @@ import type { MessageLines } from '../../../../src/layout/threads/threadGeometry
 import { layoutTile } from '../../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import { eventCode } from '../../../../src/model/codes.ts';
+import { traceOfFlows } from '../../../support/drawnFlows.ts';
 import { syntheticTrace } from '../../../support/syntheticTrace.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
@@ -68,6 +69,18 @@ it.each([
 ])('the label of a slow message says what its receiver did: %#', (receiver, reason) => {
   const index = new TraceIndex(traceFromText(`A: spawn(B) send(m)\n${receiver}`));
   expect(linesOf(index, 0, 1e6).labels).toEqual([expect.stringMatching(reason)]);
+});
+
+it('the label of a job says that it was queued or tried again, and not that it was late to arrive', () => {
+  const attempts = [
+    { takes: [1], atMs: 300, ms: 10, error: 'declined', outcome: 'retried' },
+    { takes: [1], atMs: 900, ms: 10, attempt: 2 },
+  ];
+  const index = new TraceIndex(traceOfFlows([{ request: 'POST /orders', atMs: 10, sends: [1] }], attempts));
+  expect(linesOf(index, 0, 1e9).labels).toEqual([
+    expect.stringMatching(/ was tried again 8\d\d ms after it was sent$/),
+    expect.stringMatching(/ was queued for 2\d\d ms$/),
+  ]);
 });
 
 it('a line leads from the creation of a thread to its start, and from its end to its creator', () => {
