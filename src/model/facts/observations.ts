@@ -695,7 +695,7 @@ const rows = {
   syncChild: { startNs: 'time', name: 'text' },
   /** `pipeline` has connected a stream to a function: the running call is its `reader`, or the generator that starts next is its `writer`. */
   streamBridged: { thing: 'number', side: bridgeSides as typeof bridgeSides },
-  /** At level `watch`, which records no messages: the method and the path of the slow or failed request that started at `requestNs`. */
+  /** The method and the path of the slow or failed request that started at `requestNs`. Its message has no record at level `watch`. */
   requestPath: { requestNs: 'time', route: 'text' },
   /**
    * The loop at the site has ended or found work, because the last code before `changedNs` has changed its condition. Its rounds had not

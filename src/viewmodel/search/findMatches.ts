@@ -1,7 +1,6 @@
 // Finds all items that match a query: matches each distinct string once, then scans the tables.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
-import { exchangeOf } from '../../analysis/activities/httpExchanges.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
@@ -148,5 +147,6 @@ function scanSpans({ index, query, names, lanes, sources }: Scan, found: Integer
 }
 
 function hasPath({ trace }: TraceIndex, span: SpanIndex, { words }: Query): boolean {
-  return exchangeOf(trace, span) !== null && containsAll(exactNameOf(trace, span).toLowerCase(), words);
+  const exactName = exactNameOf(trace, span);
+  return exactName !== trace.strings[trace.spans.name[span]] && containsAll(exactName.toLowerCase(), words);
 }

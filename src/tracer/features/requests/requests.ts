@@ -180,7 +180,7 @@ class Requests {
     const name = this.#nameOf(open);
     const handler = this.#tracer.registry.of(open.exchange.response)?.handler ?? 0;
     recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent, handler));
-    if (!recorder.hasFullDetail && isNotable(durationNs, hasFailed)) this.#recordPath(open);
+    if (isNotable(durationNs, hasFailed)) this.#recordPath(open);
     this.#served.reportEnd(durationNs, name);
   }
 
