@@ -18,7 +18,7 @@ interface Wording {
   readonly cost?: string;
 }
 
-export type ActionKind = PartKind | 'awaitedCall' | 'await';
+type ActionKind = PartKind | 'awaitedCall' | 'await';
 
 const actionStates: Readonly<Record<ActionKind, PartState>> = { ...partStates, awaitedCall: 'waiting', await: 'waiting' };
 

@@ -35,7 +35,7 @@ function isShortOfCpus(cpuWaitNs: number, ns: number): boolean {
   return cpuWaitNs >= Math.max(minNs, ns * minShare);
 }
 
-export function describeCauseOfShortage(trace: Trace): string {
+function describeCauseOfShortage(trace: Trace): string {
   // The CPUs of one machine say nothing about another.
   if (trace.header.merged !== undefined) return t('a machine had too few CPUs');
   const { cause, threads, cpus } = cpuShortageOf(trace);

@@ -17,7 +17,7 @@ import { labelOfPart } from '../../report/mainPart.ts';
 import { describeServerLoad, describeWorkload } from '../../report/workload.ts';
 import { translateText } from '../../text/translate.ts';
 
-export interface ReportedPart {
+interface ReportedPart {
   readonly kind: PartKind;
   readonly label: string;
   readonly place: SourceLocation | null;
