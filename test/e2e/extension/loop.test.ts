@@ -126,13 +126,10 @@ it('the timeline of a run says which findings of the last one are gone, and comp
   const page = await w.timeline();
   await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · gone: .*never-settled in hang/);
   page.send({ kind: 'compareWithLast' });
-  await until(() => w.contexts.hasComparison);
-  expect(
-    w
-      .rows('comparison')
-      .slice(0, 2)
-      .map(({ tooltip }) => tooltip),
-  ).toEqual([before, after].map(({ file }) => expect.stringContaining(file)));
+  await until(w.comparison);
+  for (const name of ['A: ', 'B: ']) await w.comparison().click(name);
+  const opened = w.calls('traceConcurrency.openRun').map(([{ run }]) => run.file);
+  expect(opened).toEqual([before.file, after.file]);
 });
 
 describe('Runs', () => {

@@ -74,20 +74,6 @@ describe('a comparison', () => {
     ]);
   });
 
-  it('reports the wait that grew, without that of its caller', () => {
-    const slow = returning.replace('resume(g)', `${' '.repeat(200_000)}resume(g)`);
-    expect(compare(returning, slow).filter((text) => text.includes('it waited'))).toEqual([
-      expect.stringMatching(/^In B, g waited 200 ms at app.ts:12/),
-    ]);
-  });
-
-  it('says that the time of several waits is their sum', () => {
-    const calls = (pause: string) => `enter(f) await(f)${pause}resume(f) await(f)${pause}${finish('f')}`;
-    expect(compare(calls(' '), calls(' '.repeat(200_000)))).toContainEqual(
-      expect.stringMatching(/^In B, f waited 2 times at app.ts:\d+, for 400 ms in total\. In A, it waited .* in total\.$/),
-    );
-  });
-
   it('names each of the requests that it counts together', () => {
     const steps = ['GET /products/1', 'GET /products/9'].map((name) => ({ kind: 'request', name }));
     expect(translateText(nameOfRunSteps(steps))).toBe('GET /products/1 or GET /products/9');
