@@ -54,6 +54,8 @@ export class Recorder extends TaskRecorder {
   removePromiseHooks: () => void = () => {};
   /** Called after that, for work of the tracer that can wait until the program is done. */
   afterEnd: () => void = () => {};
+  /** Called before each reaction, and after the record of each callback's start. Set by loops/loopProbes.ts while a loop waits. */
+  beforeCode: ((isCallback: boolean) => void) | undefined;
   /** Requests a closer look. Set by watch/installLevels.ts. */
   lookCloser: (reason: LookReason) => void = () => {};
   /** Whether a test has started in this thread. */

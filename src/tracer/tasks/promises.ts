@@ -197,6 +197,7 @@ export class Promises {
   #before(promise: Promise<unknown>): void {
     const recorder = this.#recorder;
     const clock = recorder.clock;
+    recorder.beforeCode?.(false);
     clock.now(ranSinceReading.microtasks);
     recorder.startReaction(promise);
     clock.ran = ranSinceReading.program;

@@ -75,6 +75,7 @@ const inOtherFacts = [
 
 /** By test file: the kinds that need more than a program, and whose results it asserts. */
 const inOtherTests = {
+  'e2e/timing/loops.test.ts': ['conditionChanged', 'loopEndUnknown'],
   'e2e/hangs/leftWaiting.test.ts': ['vainNotify'],
   'e2e/clusters/quietDiagram.test.ts': ['addonWithSockets', 'emptyAnswer'],
   'e2e/search/deadlocks.test.ts': ['ranOutOfWork'],
@@ -95,6 +96,7 @@ const inOtherTests = {
   'e2e/backends/beneath.test.ts': ['timerSet'],
   'e2e/races/dataRaces.test.ts': ['memoryStep', 'memoryRange', 'memoryDoubt'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
+  'e2e/timing/stagesAndPaths.test.ts': ['streamBridged', 'requestPath'],
   'e2e/timing/otherMachines.test.ts': ['nodeLoading', 'syncChild'],
   'e2e/lanes/callbackStyles.test.ts': ['callbackUncalled', 'callbackHolder', 'streamStage'],
   'e2e/lanes/generators.test.ts': ['generatorDriver', 'generatorClosed'],
