@@ -29,8 +29,11 @@ const minDeviations = 2.6;
 const drift: Limit = { share: 0.1, ns: 1e6 };
 /** Without a spread, only so large a change is worth a sentence. */
 const notable: Limit = { share: 0.2, ns: 100e6 };
-/** The noise comes from samples of the operating system, and a busy machine also runs code more slowly. So this share of it can be wrong. */
-const noiseError = 0.5;
+/**
+ * The share of the noise that can be wrong: it comes from samples of the operating system, and a busy machine also runs code more
+ * slowly. That rarely doubles a time, so a larger change needs less doubt.
+ */
+const noiseError = { usual: 0.5, ifDoubled: 0.25 };
 
 export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): TimeVerdict {
   if (Math.min(a.length, b.length) < minSamples) return 'few';
@@ -55,7 +58,9 @@ export function isNotable(a: readonly TimeSample[], b: readonly TimeSample[]): b
 /** The limit for times from which the noise was taken off. */
 function withDoubt(limit: Limit, a: readonly TimeSample[], b: readonly TimeSample[]): Limit {
   const medians = [a, b].map((samples) => percentileOf(Float64Array.from(samples, ({ noiseNs }) => noiseNs).sort(), 0.5));
-  return { ...limit, ns: limit.ns + noiseError * Math.max(...medians) };
+  const isDoubled = directionBeyond({ share: 1, ns: 0 }, sortedTimes(a), sortedTimes(b)) !== 0;
+  const error = isDoubled ? noiseError.ifDoubled : noiseError.usual;
+  return { ...limit, ns: limit.ns + error * Math.max(...medians) };
 }
 
 export function sortedTimes(samples: readonly TimeSample[]): Float64Array {
