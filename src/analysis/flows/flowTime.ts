@@ -34,6 +34,9 @@ export interface FlowTime {
   readonly waits: readonly QueueWait[];
 }
 
+/** Each level of nested requests takes a few frames of the stack. */
+const maxDepth = 200;
+
 /** O(parts + slices of the activities on the chain). */
 export function timeOfFlow(trace: Trace, parts: readonly FlowPart[]): FlowTime {
   const { spans } = trace;
@@ -71,6 +74,8 @@ class FlowSums extends ActivitySums {
   /** By span: the nearest spans below it in the flow. */
   readonly #children: ReadonlyMap<SpanIndex | undefined, readonly FlowPart[]>;
   readonly #first: SpanIndex;
+  /** The activities that are being added, the outermost first. */
+  readonly #entered: SpanIndex[] = [];
 
   constructor(trace: Trace, activities: readonly FlowPart[]) {
     super(trace);
@@ -94,6 +99,17 @@ class FlowSums extends ActivitySums {
     const { channel } = causesOfActivity(this.trace, span)[0].received;
     this.#addTo(span, { kind: after === 'send' ? 'queue' : 'retry', detail: channel }, { fromNs, toNs: untilNs });
     return fromNs;
+  }
+
+  /** A request can wait for its own client, and so for itself. Such a time keeps the name of the activity. */
+  override addActivity(span: SpanIndex, range: TimeRange): void {
+    if (this.#entered.includes(span) || this.#entered.length >= maxDepth) {
+      this.#addTo(span, { kind: 'activity', detail: exactNameOf(this.trace, span) }, range);
+      return;
+    }
+    this.#entered.push(span);
+    super.addActivity(span, range);
+    this.#entered.pop();
   }
 
   override addWait(own: ActivityWait): void {

@@ -43,8 +43,11 @@ describe('report of a run', () => {
   it('is as short if its first sentence takes two lines', async () => {
     const waits = `async function waitForMostOfTheRunAtAnySpeed() { await new Promise((wake) => setTimeout(wake, 3000 * process.uptime())); }
 await waitForMostOfTheRunAtAnySpeed();`;
-    const lines = await reportInTerminal(waits + failing);
-    expect(lines.findIndex((line) => line.startsWith('error: Uncaught'))).toBeGreaterThan(2);
+    // After a crash, the first sentence has no part of the time.
+    const rejections = Array.from({ length: 8 }, (_, n) => `void Promise.reject(new Error('number ${n}'));`).join('\n');
+    const lines = await reportInTerminal(`${waits}\nprocess.on('unhandledRejection', () => {});\n${rejections}`);
+    expect(lines.findIndex((line) => /^(error|warning|information):/.test(line))).toBeGreaterThan(2);
+    expect(lines.join('\n')).toContain('… and');
     expect(lines.length).toBeLessThanOrEqual(14);
   });
 

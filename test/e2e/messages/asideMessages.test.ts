@@ -56,5 +56,7 @@ it('run and check name the chosen fields that nothing had', async () => {
 
 it('a state that is an object gets the advice to name one of its fields', async () => {
   const app = "function vote(n) { if (n.job?.step !== 'a' && n.job?.step !== 'b') n.job = { step: 'b' } } vote({})";
-  expect((await runFiles({ 'app.js': app }, '--node-state=job', 'app.js')).stderr).toMatch(/--node-state\s+job\.FIELD/);
+  expect((await runFiles({ 'app.js': app }, '--node-state=job', 'app.js')).stderr).toMatch(
+    /Name\s+one\s+of\s+its\s+fields,\s+as\s+in\s+job\.FIELD/,
+  );
 });
