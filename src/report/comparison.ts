@@ -87,10 +87,20 @@ function describeSpeed(subject: string, { A, B }: OperationRow): string {
   return afterNs < beforeNs ? t('{0} takes {1} less time', subject, share) : t('{0} takes {1} more time', subject, share);
 }
 
+/** Less noise does not change what a difference of few samples means. */
+const minNoiseShare = 1 / 4;
+
 /** It states what was measured, and claims no change. */
 function describeFewSamples(subject: string, row: OperationRow): string {
   const [before, after] = [formatDuration(row.A!.medianNs!), formatDuration(row.B!.medianNs!)];
-  return t('{0} took {1} instead of {2} ({3})', subject, after, before, describeSamples(row));
+  const measured = t('{0} took {1} instead of {2} ({3})', subject, after, before, describeSamples(row));
+  const noiseShare = row.noiseGrowthNs / (row.B!.medianNs! - row.A!.medianNs!);
+  if (noiseShare < minNoiseShare) return measured;
+  return t(
+    '{0}, but {1} of that difference is waiting for a CPU or work of the tracer',
+    measured,
+    formatDuration(Math.abs(row.noiseGrowthNs)),
+  );
 }
 
 function describeCommands({ A, B }: OperationRow): string | null {

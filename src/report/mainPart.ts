@@ -5,6 +5,7 @@ import { minPartOfRun } from '../analysis/path/mayExplainRun.ts';
 import type { StepList } from '../analysis/path/stepList.ts';
 import { mainPartOf, type RunTime } from '../analysis/workload/runTime.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
+import { sumOfTimes, type Timed } from '../model/trace/offCpu.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -30,7 +31,8 @@ export function describeMainPart(trace: Trace, { parts, path }: RunTime, duratio
 /** What the time of a part went into, with its line. With `path`, a call that has taken most of the part is shown with its inputs. */
 export function costOfPart(trace: Trace, part: TimePart, path?: StepList): string {
   const action = actionOfPart(trace, part);
-  const cost = part.kind === 'run' && isMostlyOffCpu(part) ? t('the code of {0}', action.shortLabel) : action.cost;
+  const isNamedCode = part.kind === 'run' && (part.name !== '' || part.location !== null);
+  const cost = isNamedCode && isMostlyOffCpu(part) ? t('the code of {0}', action.shortLabel) : action.cost;
   const withInputs = path === undefined ? cost : withInputsOnPath(trace, cost, part.location, path);
   return withOffCpuOf(part, part.location === null ? withInputs : `${withInputs} (${shortLocation(part.location)})`);
 }
@@ -40,7 +42,18 @@ export function labelOfPart(trace: Trace, part: TimePart): string {
   return withOffCpuOf(part, actionOfPart(trace, part).label);
 }
 
+/** The text at the bar of a request, whose own name is beside it. For a call, what was called matters more than the caller. */
+export function captionOfPart(trace: Trace, part: TimePart): string {
+  const { label, shortLabel } = actionOfPart(trace, part);
+  const isCall = part.kind === 'command' || part.kind === 'blockingCall';
+  return `${isCall ? shortLabel : label}  ${formatDuration(part.ns)}`;
+}
+
 /** The words of a blocking call say already that its thread was blocked. */
+export function notableTimeOf(part: TimePart): Timed {
+  return sumOfTimes([part.kind === 'blockingCall' ? { ns: part.ns, cpuWaitNs: part.cpuWaitNs ?? 0 } : part]);
+}
+
 function withOffCpuOf(part: TimePart, text: string): string {
-  return withOffCpu(text, part.kind === 'blockingCall' ? { ns: part.ns, cpuWaitNs: part.cpuWaitNs ?? 0 } : part);
+  return withOffCpu(text, notableTimeOf(part));
 }

@@ -30,6 +30,8 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
   readonly hasChanged: boolean;
   /** Whether its time has. With the verdict `few`, that can be chance. */
   readonly hasOtherTime: boolean;
+  /** By how much the mean time of waiting for a CPU and of the tracer's work has grown. 0 if only one run has the operation. */
+  readonly noiseGrowthNs: Nanoseconds;
   /** The part that has changed most. An operation of the kind `part` always has itself. */
   readonly part: ChangedPart | null;
 }
@@ -84,7 +86,12 @@ function judge(pair: Pair): Judged {
   const verdict = verdictOf(pair);
   const hasOtherTime = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(pair.A!.samples, pair.B!.samples));
   const hasOtherCommands = typeof A?.commands === 'number' && typeof B?.commands === 'number' && A.commands !== B.commands;
-  return { pair, kind, name, A, B, verdict, hasOtherTime, hasChanged: hasOtherTime || hasOtherCommands };
+  const noiseGrowthNs = pair.A === undefined || pair.B === undefined ? 0 : meanNoiseOf(pair.B) - meanNoiseOf(pair.A);
+  return { pair, kind, name, A, B, verdict, noiseGrowthNs, hasOtherTime, hasChanged: hasOtherTime || hasOtherCommands };
+}
+
+function meanNoiseOf({ samples }: Operation): Nanoseconds {
+  return sumOf(samples, ({ noiseNs }) => noiseNs) / samples.length;
 }
 
 /** A script that serves requests or jobs is explained by these, so its parts are only listed if they have changed. */

@@ -26,8 +26,18 @@ export interface Blocker {
   readonly isPackage?: boolean;
 }
 
-/** The package, or else the innermost named function, of a stall that is about the same as this time range. O(spans + observations), then O(log stalls). */
-export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Blocker | undefined {
+/**
+ * The package, or else the innermost named function, of a stall that is about the same as this time range. O(spans + observations), then
+ * O(log stalls).
+ * @param isAnyFrame - whether an anonymous function counts if no frame has a name
+ */
+export function blockingFunction(
+  trace: Trace,
+  thread: ThreadIndex,
+  fromNs: Nanoseconds,
+  toNs: Nanoseconds,
+  isAnyFrame = false,
+): Blocker | undefined {
   const { startNs, endNs } = trace.spans;
   const stalls = stallsByThread(trace).get(thread) ?? [];
   const stall = stalls[countBefore(stalls.length, (at) => startNs.at(stalls[at]) <= (fromNs + toNs) / 2) - 1];
@@ -38,5 +48,5 @@ export function blockingFunction(trace: Trace, thread: ThreadIndex, fromNs: Nano
   if (Math.min(toNs, end) - Math.max(fromNs, start) < Math.max(toNs - fromNs, end - start) * minShare) return undefined;
   const frames = frameFinderOf(trace)(stall);
   if (library !== undefined) return { name: library.name, location: frames[0]?.location ?? null, isPackage: true };
-  return shareOfOthers(trace, stall) > 0 ? undefined : frames.find(({ name }) => name !== '');
+  return shareOfOthers(trace, stall) > 0 ? undefined : (frames.find(({ name }) => name !== '') ?? (isAnyFrame ? frames[0] : undefined));
 }

@@ -4,8 +4,8 @@ import { reasonCode, taskCode, transportCode } from '../../model/codes.ts';
 import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -18,6 +18,7 @@ import { synchronousCodeIn } from '../path/busyCode.ts';
 import { codeBesideTick } from '../path/codeOfStep.ts';
 import type { PathStep } from '../path/pathSteps.ts';
 import { blockingCallsIn, blockingCallsOf } from '../stalls/blockingCalls.ts';
+import { type Blocker, blockingFunction } from '../stalls/blockingFunction.ts';
 import { threadName } from '../threadNames.ts';
 import { isLoadingRecorded } from '../time/threadWork.ts';
 import { callOfStep } from './callOfStep.ts';
@@ -66,12 +67,18 @@ export function labelTime(trace: Trace, step: TimedStep): readonly LabeledTime[]
     const label: NewLabel =
       what === 'blocked'
         ? { kind: 'blocked', name, location, detail: threadName(trace, thread) }
-        : { kind: 'blockingCall', name: what === 'loaded' ? '' : functionOf(step), location, detail: name };
+        : { kind: 'blockingCall', name: callerOf(trace, step, source), location, detail: name };
     times.push({ label: partLabel(trace, label), fromNs, toNs });
     nowNs = toNs;
   }
   addCodeUntil(endNs);
   return times;
+}
+
+/** A synchronous function between the task and the call has only the name that the stack has given to the call's site. */
+function callerOf(trace: Trace, step: TimedStep, source: SourceIndex): string {
+  const ofStack = source === 0 ? '' : nameOfSource(trace, source);
+  return ofStack || (step.what === 'loaded' ? '' : functionOf(step));
 }
 
 function decideLabel(trace: Trace, step: TimedStep): NewLabel {
@@ -107,9 +114,12 @@ function waiterOf(step: TimedStep): Pick<NewLabel, 'name' | 'location'> {
   return { name: step.location === null ? '' : functionOf(step), location: step.location };
 }
 
-function innerCodeOf(trace: Trace, { thread, startNs, endNs, row }: TimedStep): ReturnType<typeof synchronousCodeIn> {
+function innerCodeOf(trace: Trace, { thread, startNs, endNs, row, location }: TimedStep): Blocker | undefined {
   if (endNs - startNs < minDetailedNs) return undefined;
-  return synchronousCodeIn(trace, thread, { fromNs: startNs, toNs: endNs }, row?.kind === 'slice' ? row.index : -1);
+  const named = synchronousCodeIn(trace, thread, { fromNs: startNs, toNs: endNs }, row?.kind === 'slice' ? row.index : -1);
+  // The line of an anonymous function says more than that of a wait which a callback of Node.js has ended.
+  const hasOwnLine = row?.kind === 'slice' ? trace.tasks.source[trace.slices.task[row.index]] !== 0 : location !== null;
+  return named ?? (hasOwnLine ? undefined : blockingFunction(trace, thread, startNs, endNs, true));
 }
 
 function labelOfCode(trace: Trace, step: TimedStep): NewLabel {
@@ -123,15 +133,23 @@ function labelOfCode(trace: Trace, step: TimedStep): NewLabel {
   const name = functionOf(step);
   const inner = innerCodeOf(trace, step);
   if (inner?.isPackage) return { kind: 'package', name, location: inner.location ?? location, detail: inner.name };
-  const isOtherFunction = inner !== undefined && inner.name !== name;
-  return isOtherFunction ? { kind: 'run', name: inner.name, location: inner.location, isSampled: true } : { kind: 'run', name, location };
+  const isOtherFunction = inner !== undefined && (inner.name !== name || inner.name === '');
+  return isOtherFunction
+    ? { kind: 'run', name: inner.name, location: inner.location, isSampled: inner.name !== '' }
+    : { kind: 'run', name, location };
 }
 
 /** Undefined unless a synchronous function is known to have kept the thread busy. */
 function labelOfBusyThread(trace: Trace, step: TimedStep): NewLabel | undefined {
   const inner = innerCodeOf(trace, step);
-  if (inner === undefined || (step.what === 'blocked' && inner.name === step.name)) return undefined;
-  return { kind: 'blocked', name: inner.name, location: inner.location, detail: threadName(trace, step.thread), isSampled: true };
+  if (inner === undefined || (step.what === 'blocked' && inner.name !== '' && inner.name === step.name)) return undefined;
+  return {
+    kind: 'blocked',
+    name: inner.name,
+    location: inner.location,
+    detail: threadName(trace, step.thread),
+    isSampled: inner.name !== '',
+  };
 }
 
 function labelOfMessage(trace: Trace, { name, thread, row }: TimedStep): NewLabel {

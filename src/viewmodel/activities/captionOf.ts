@@ -15,8 +15,8 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { activityCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { actionOfPart } from '../../report/actions.ts';
 import { describeStream } from '../../report/flowParts.ts';
+import { captionOfPart } from '../../report/mainPart.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
@@ -60,7 +60,7 @@ function largestPartCaption(trace: Trace, span: SpanIndex): Caption | undefined 
   const largest = withoutPauses(timeOfActivities(trace, [span])).at(0);
   if (largest === undefined || largest.kind === 'unseen') return undefined;
   const { fromNs, toNs } = largest.longest;
-  return { text: `${actionOfPart(trace, largest).label}  ${formatDuration(largest.ns)}`, part: { fromNs, toNs } };
+  return { text: captionOfPart(trace, largest), part: { fromNs, toNs } };
 }
 
 /** Undefined unless the response was streamed. The line on the bar is the time of its chunks, and is dashed during their longest pause. */

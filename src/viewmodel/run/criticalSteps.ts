@@ -7,11 +7,11 @@ import type { Occurrence, TimePart } from '../../analysis/workload/timeParts.ts'
 import { grayHue, hueOfThread } from '../../layout/hue.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { LaneIndex } from '../../model/trace/indexes.ts';
-import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Action, ActionTotal, StoryItem } from '../../protocol/runStory.ts';
 import { actionOfLabel, actionOfPart } from '../../report/actions.ts';
+import { notableTimeOf } from '../../report/mainPart.ts';
 import { isOnLanes } from './numberFindings.ts';
 import type { ActionStep } from './steps.ts';
 
@@ -26,7 +26,7 @@ export function* criticalSteps(trace: Trace, time: RunTime): Generator<ActionSte
 
 export function totalOfPart(trace: Trace, part: TimePart): ActionTotal {
   return {
-    ...sumOfTimes([part]),
+    ...notableTimeOf(part),
     action: actionOfPart(trace, part),
     hue: hueOf(trace, part, part.longest),
     select: itemOf(trace, part.longest),

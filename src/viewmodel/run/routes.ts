@@ -7,12 +7,12 @@ import { activityOfSlice } from '../../analysis/path/busyCode.ts';
 import { lengthOfSpan, type RequestTime, type SummedTime } from '../../analysis/workload/requestTime.ts';
 import type { TimePart } from '../../analysis/workload/timeParts.ts';
 import { handlerCodes } from '../../model/codes.ts';
-import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { spanKinds } from '../../model/vocabulary.ts';
 import type { Route, Routes } from '../../protocol/runStory.ts';
 import { actionOfPart } from '../../report/actions.ts';
 import { countOmitted } from '../../report/activityCounts.ts';
+import { notableTimeOf } from '../../report/mainPart.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { percentiles } from '../statistics/distribution.ts';
@@ -60,7 +60,7 @@ function describeRoute(trace: Trace, { spans: requests, ns, parts }: SummedTime)
         : {
             action: actionOfPart(trace, largest),
             share: largest.ns / ns,
-            time: sumOfTimes([largest]),
+            time: notableTimeOf(largest),
             ...(count > 1 && culpritOf(trace, largest)),
           },
   };

@@ -67,6 +67,6 @@ it.runIf(existsSync(join(root, 'dist/native')))(
     expect(report.findings.map(({ message }) => message)).toContainEqual(
       expect.stringMatching(/^The package slow, called by main, blocked/),
     );
-    expect(report.criticalPath).toContainEqual(expect.objectContaining({ name: 'main', detail: 'in slow' }));
+    expect(report.criticalPath).toContainEqual(expect.objectContaining({ name: 'main', kind: 'package', detail: 'slow' }));
   },
 );

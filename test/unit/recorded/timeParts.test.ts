@@ -90,7 +90,7 @@ const front = createServer(async (_, response) => { await handleAll(); response.
 await fetch('http://127.0.0.1:' + front.address().port + '/all'); front.close(); front.closeAllConnections();`;
   const trace = await traceOf(serving(handler, client));
   const all = answeredRequests(trace).find((span) => trace.strings[trace.spans.name[span]] === 'GET /all');
-  expect(captionOf(new TraceIndex(trace), all).text).toMatch(/^crawl waited for GET \S+ and others {2}/);
+  expect(captionOf(new TraceIndex(trace), all).text).toMatch(/^GET \S+ and others {2}/);
 });
 
 it('the sentence of a flow names the part of the request that it has waited for', async () => {
@@ -135,4 +135,15 @@ await pipeline(rows, lookUp, new Writable({ write(_row, _, done) { done(); } }))
   expect(createCheckReport(trace, null).workload.summary).toMatch(
     /its stage lookUp \(app\.mjs:4\) was busy (9\d|100)% .* It held up rows for (9\d|100)%/,
   );
+});
+
+it('a synchronous handler without a name has the line at which it computes', async () => {
+  const source = `
+const server = createServer(); server.on('request', [(_, response) => {
+  for (const start = process.cpuUsage(); process.cpuUsage(start).user < 600_000; );
+  response.end();
+}][0].bind(null)).listen(0, '127.0.0.1'); await once(server, 'listening');
+await fetch('http://127.0.0.1:' + server.address().port); server.close(); server.closeAllConnections();`;
+  const { main } = createCheckReport(await traceOf(source, {}), null).time;
+  expect([main.kind, main.place?.line]).toEqual(['run', 3]);
 });

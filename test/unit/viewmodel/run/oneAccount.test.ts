@@ -18,7 +18,7 @@ import { totalTime } from '../../../../src/model/trace/offCpu.ts';
 import type { Trace } from '../../../../src/model/trace/trace.ts';
 import { actionOfPart } from '../../../../src/report/actions.ts';
 import { describeFlowTime } from '../../../../src/report/flowSummary.ts';
-import { costOfPart } from '../../../../src/report/mainPart.ts';
+import { captionOfPart, costOfPart } from '../../../../src/report/mainPart.ts';
 import { formatDuration } from '../../../../src/text/format.ts';
 import { captionOf } from '../../../../src/viewmodel/activities/captionOf.ts';
 import { createStory, storyInputOf } from '../../../../src/viewmodel/run/createStory.ts';
@@ -72,7 +72,7 @@ function checkRequests(trace: Trace, { ofRun, report }) {
     expectSum(totalTime(parts), lengthOfSpan(trace, span), 'the parts of a request');
     const { text } = captionOf(index, span);
     const namesPart = / {2}\d/.test(text);
-    if (namesPart) expect(text).toBe(`${actionOfPart(trace, parts[0]).label}  ${formatDuration(parts[0].ns)}`);
+    if (namesPart) expect(text).toBe(captionOfPart(trace, parts[0]));
   }
 }
 
