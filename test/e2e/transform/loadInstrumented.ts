@@ -50,6 +50,7 @@ const runtime = {
   p: (_site: number, _mode: number, members: unknown): unknown => members,
   a: (promise: unknown): unknown => promise,
   l: second,
+  loops: { start: () => ({ round() {}, end() {} }), timer: (...values: readonly unknown[]) => values.at(-1) },
 };
 Object.defineProperty(globalThis, runtimeGlobal, { value: runtime });
 

@@ -7,8 +7,11 @@ import { diffLines, diffMarkdown } from '../../../src/cli/diff/diffText.ts';
 import { estimateTokens } from '../../../src/cli/output/tokenBudget.ts';
 import { styleFor } from '../../../src/cli/terminal/style.ts';
 import { loadForComparison } from '../../../src/host/traces/loadTrace.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
+import { replay } from '../../../src/replay/replay.ts';
 import { describeComparison } from '../../../src/report/comparison.ts';
 import { library, lineOf } from '../../support/libraryRuns.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { storedRun } from '../../support/storedRuns.ts';
 
 const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string =>
@@ -100,4 +103,25 @@ it('keeps the Markdown of many operations with long names within 2,000 tokens', 
     expect(estimateTokens(markdown)).toBeLessThanOrEqual(2000);
     expect(markdown).not.toContain('<b>');
   }
+});
+
+it('says how much of the difference of two single samples is the work of the tracer', () => {
+  const { code, fields } = observationTypes.tracerWork;
+  const runOf = (tracerMs: number, timerMs: number) => {
+    const endNs = (tracerMs + timerMs) * 1e6;
+    const segment = segmentOf({}, (records) => {
+      records.string('Timeout');
+      records.sourceFile('/app/app.ts', [site('call', 'setTimeout', 1)]);
+      records.observation(tracerMs * 1e6, code, 0, fields.encode({ work: 'instrument', startNs: 0 }));
+      records.createdAt(1);
+      records.asyncInit(tracerMs * 1e6, 2, 1, 1);
+      records.asyncBefore(endNs - 1000, 2);
+      records.asyncAfter(endNs, 2);
+      records.end(endNs, 0, 0);
+    });
+    return { trace: replay({ ...testManifest, ended: { atNs: endNs, code: 0, signal: null } }, [segment]), damage: null };
+  };
+  expect(describeComparison({ A: runOf(2100, 3000), B: runOf(100, 500) }).headline).toMatch(
+    /^The run took 600 ms instead of 5\.10 s \(one sample\), but 2\.00 s of that difference is waiting for a CPU or work of the tracer\./,
+  );
 });

@@ -9,7 +9,7 @@ import type { Feature } from '../../sources/feature.ts';
 import { currentActivity } from '../../tasks/currentActivity.ts';
 import { errorRecorderOf } from './errorRecorder.ts';
 
-const name = 'errors';
+const name = 'the messages of errors';
 
 export const failedOwners: Feature = {
   name,

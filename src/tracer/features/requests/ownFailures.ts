@@ -8,7 +8,7 @@ import { Connection } from './connection.ts';
 const minServerError = 500;
 
 export const ownFailures: Feature = {
-  name: 'requests',
+  name: 'failed responses',
   level: 'watch',
   start({ recorder, stacks }) {
     const share = new Share();

@@ -32,6 +32,7 @@ const runtime = {
   F: (_site: number, callback: unknown) => callback,
   R: last,
   k: last,
+  loops: { start: () => ({ round() {}, end() {} }), timer: last },
   p: last,
   a: (promise: unknown) => promise,
 };
