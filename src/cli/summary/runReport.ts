@@ -86,6 +86,7 @@ export function reportRun(
   const empty = describeEmptyRun(trace);
   const outcome = [...outcomeLines(header, report, style), ...workloadSummary(report.workload, style)];
   const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
+  const needsRoomForFindings = stream.isTTY && report.findings.length > 0;
   const next = suggestedNodes
     ? { label: 'Nodes', command: suggestedNodes.command }
     : findNextStep(trace, report, result.trace, options && argumentsToRepeat(options));
@@ -96,7 +97,7 @@ export function reportRun(
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, maxLines, outcome.length - 1),
     ...memoryLines(report, style),
-    ...cpuNoteLines(report, style),
+    ...(needsRoomForFindings ? [] : cpuNoteLines(report, style)),
     ...leftAfterRun(
       report,
       report.handledStop !== undefined || (header.ended !== null && isStop(header.ended)),
