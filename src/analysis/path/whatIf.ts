@@ -27,6 +27,7 @@ import { dependenciesOf, isOfLoop } from './dependencies.ts';
 import type { Dependency } from './directDependencies.ts';
 import { idleTasksOf, loopEndsOf } from './loopEnds.ts';
 import { periodicTasks } from './periodicWork.ts';
+import { previousTurnsOf } from './streamTurns.ts';
 import { waiterOf } from './waiters.ts';
 
 /** By block: from which recorded time on the delay before it, and its code, take half as long. */
@@ -40,7 +41,8 @@ interface Speedup {
 /** For predictions that the user has not asked for, and that must not delay anything. */
 const maxQuickSlices = 30_000;
 
-type Edge = Point & Pick<Dependency, 'loop'>;
+/** `isTurn`: the block starts a call of a stream's method, which waits for the previous call. Its own delay does not follow that one. */
+type Edge = Point & Pick<Dependency, 'loop'> & { readonly isTurn?: true };
 
 /** The lists are indexed by block. */
 interface BlockGraph {
@@ -120,7 +122,7 @@ function speedupOf(trace: Trace, halved: readonly WaitIndex[]): Speedup {
       if (speedup.delays.has(block)) continue;
       speedup.delays.set(block, sinceNs);
       for (const earlier of dependencies[block]) {
-        if (earlier.atNs <= sinceNs) continue;
+        if (earlier.atNs <= sinceNs || earlier.isTurn) continue;
         // A loop that sleeps less does not get its change earlier.
         if (earlier.loop !== undefined && isOfLoop(trace, earlier.loop, waits.task[wait])) continue;
         if (!speedup.code.has(earlier.block)) speedup.code.set(earlier.block, sinceNs);
@@ -144,7 +146,10 @@ function simulate(trace: Trace, { delays, code, ofFunction }: Speedup): (points:
     startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block)) - timeUntil(ofFunction?.byBlock.get(block), atNs) / 2;
   const latestOf = (points: readonly Point[]): Nanoseconds => points.reduce((latest, point) => Math.max(latest, timeOf(point)), 0);
   const release = (block: SliceIndex): void => {
-    readyNs[block] = latestOf(dependencies[block]) + lengthOf(delayedFromNs[block], delayedToNs[block], delays.get(block));
+    const all = dependencies[block];
+    const causes = all.at(-1)?.isTurn ? all.filter(({ isTurn }) => !isTurn) : all;
+    const delayedNs = latestOf(causes) + lengthOf(delayedFromNs[block], delayedToNs[block], delays.get(block));
+    readyNs[block] = causes === all ? delayedNs : Math.max(delayedNs, latestOf(all));
     queue.add(block);
   };
   for (const own of blocksOf(trace)) for (const block of own) if (dependencies[block].length === 0) release(block);
@@ -165,6 +170,7 @@ function lengthOf(fromNs: Nanoseconds, toNs: Nanoseconds, halvedFromNs = toNs): 
 const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
   const { slices, events } = trace;
   const required = requiredWork(trace);
+  const previousTurns = previousTurnsOf(trace);
   const dependencies = new Array<readonly Edge[]>(slices.count);
   const dependents = new Array<SliceIndex[] | undefined>(slices.count);
   const [delayedFromNs, delayedToNs] = [new Float64Array(slices.count), new Float64Array(slices.count)];
@@ -174,7 +180,8 @@ const blockGraphOf: (trace: Trace) => BlockGraph = oncePerTrace((trace) => {
       const direct = dependenciesOf(trace, block);
       const joins = direct.filter(({ event }) => eventKinds[events.kind[event]] === 'join' && endingCallBefore(trace, event) === null);
       const joined = joins.flatMap(({ event }) => required[threadOfEvent(trace, events.cause[event])].splice(0));
-      dependencies[block] = [...direct, ...joined.filter(({ atNs }) => atNs < slices.startNs.at(block))];
+      const turns = (previousTurns.get(block) ?? []).map((point): Edge => ({ ...point, isTurn: true }));
+      dependencies[block] = [...direct, ...joined.filter(({ atNs }) => atNs < slices.startNs.at(block)), ...turns];
       for (const { block: earlier } of dependencies[block]) {
         dependents[earlier] ??= [];
         dependents[earlier].push(block);

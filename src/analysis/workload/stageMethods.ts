@@ -7,6 +7,7 @@ import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
+import { streamMethodName } from '../path/streamTurns.ts';
 import type { Thing } from '../things/thing.ts';
 import { stretchesOf } from './stretches.ts';
 
@@ -28,7 +29,6 @@ interface Method {
   readonly startsNs: number[];
 }
 
-const methodName = /^(?:(.+)\.)?_?(?:read|transform|flush|writev?)$/;
 const baseClass = /^(?:Readable|Writable|Transform|Duplex)$/;
 
 /** The function returns undefined for a stream without such methods. `streams`: all of the thread. O(slices). */
@@ -65,7 +65,7 @@ function methodsIn(trace: Trace, thread: ThreadIndex): readonly Method[] {
 }
 
 function methodAt(trace: Trace, source: SourceIndex): Method | null {
-  const match = isUserSource(trace, source) ? methodName.exec(nameOfSource(trace, source)) : null;
+  const match = isUserSource(trace, source) ? streamMethodName.exec(nameOfSource(trace, source)) : null;
   return match && { owner: match[1], location: sourceLocation(trace, source)!, running: [], startsNs: [] };
 }
 

@@ -12,6 +12,7 @@ it.each<[number, Gains]>([
   [4, { 11: 0, 12: 329 }],
   [7, { 11: 183, 12: 21, 16: 64 }],
   [9, { 11: 2, 12: 106, 15: 276 }],
+  [700062, { 11: 101, 12: 40, 14: 80 }],
 ])('the program from the seed %i has its best part named, and that gain predicted', async (seed, gains) => {
   const trace = await traceOfRun({ files: { 'app.mjs': generateHalvingProgram(seed).source }, args: ['--level=full', 'app.mjs'] });
   const place = createCheckReport(trace, null).time!.main!.place!;
