@@ -1,10 +1,10 @@
 // Names a request or an outgoing call after its own path, instead of the route that it shares with others.
 
 import { spanCode } from '../../model/codes.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { byThread, observationsOf } from '../observations.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { exchangeOf } from './httpExchanges.ts';
 
@@ -20,21 +20,16 @@ export function exactNameOf(trace: Trace, span: SpanIndex): string {
   return exact.replace(/^\S+ (?=\/)/, (method) => method + host);
 }
 
-/** Recorded times are rounded. */
-const roundingNs = 1000;
-
-/** By thread, in the order of the starts of their requests. */
+/** Each fact is recorded at the end of its request. The key has the thread and that time. */
 const pathsOf = oncePerTrace((trace) =>
-  byThread(
-    trace,
-    observationsOf(trace, 'requestPath').toSorted((a, b) => a.requestNs - b.requestNs),
-  ),
+  Map.groupBy(observationsOf(trace, 'requestPath'), ({ task, timeNs }) => `${trace.tasks.thread[task]} ${timeNs}`),
 );
 
 /** At level `watch`, only slow and failed requests have their path. */
 function recordedPathOf(trace: Trace, span: SpanIndex): string | undefined {
-  const { kind, thread, startNs } = trace.spans;
-  const paths = kind[span] === spanCode.request ? (pathsOf(trace).get(thread[span]) ?? []) : [];
-  const path = paths.at(countBefore(paths.length, (at) => paths[at].requestNs < startNs.at(span) - roundingNs));
-  return path !== undefined && path.requestNs <= startNs.at(span) + roundingNs ? path.route : undefined;
+  const { kind, thread, startNs, endNs } = trace.spans;
+  if (kind[span] !== spanCode.request || pathsOf(trace).size === 0) return undefined;
+  const distanceOf = ({ requestNs }: Observation<'requestPath'>): number => Math.abs(requestNs - startNs.at(span));
+  const endedTogether = pathsOf(trace).get(`${thread[span]} ${endNs.at(span)}`) ?? [];
+  return endedTogether.toSorted((a, b) => distanceOf(a) - distanceOf(b)).at(0)?.route;
 }

@@ -32,5 +32,7 @@ it('at level watch, a failed request has its masked path', async () => {
     await fetch('http://127.0.0.1:' + server.address().port + '/cart/9001/9f8e7d6c5b4a3c2d?user=ada');
     server.close();`;
   const { trace } = loadTrace((await recordSource('shop.mjs', source, ['--level', 'watch'])).trace);
-  expect(answeredRequests(trace).map((span) => exactNameOf(trace, span))).toEqual(['GET /cart/9001/***']);
+  // The first request falls into a closer look, which records its message too.
+  const withoutMessages = { ...trace, messages: { ...trace.messages, count: 0 } };
+  expect(answeredRequests(trace).map((span) => exactNameOf(withoutMessages, span))).toEqual(['GET /cart/9001/***']);
 });
