@@ -704,6 +704,8 @@ const rows = {
   conditionChanged: { changedNs: 'time', idleSinceNs: 'time' },
   /** The loop from `startNs` has ended, and the tracer could not read why. In a timer, the record is at the start of each tick. */
   loopEndUnknown: { startNs: 'time' },
+  /** The package that the main thread ran at `atNs`, with its dependencies; empty for other code. The watchdog samples it at each tick. */
+  packageSample: { atNs: 'time', name: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
