@@ -706,6 +706,13 @@ const rows = {
   loopEndUnknown: { startNs: 'time' },
   /** The package that the main thread ran at `atNs`, with its dependencies; empty for other code. The watchdog samples it at each tick. */
   packageSample: { atNs: 'time', name: 'text' },
+  /**
+   * The next record starts the activity of an operation. `outer`: the id of the operation, request, job or test of its async context; 0 if
+   * that is unknown. `isRequested`: a client has asked for it, unlike the call of a tool, so it can stand for its request.
+   */
+  operationStarted: { activity: 'number', outer: 'number', isRequested: 'flag' },
+  /** As `omittedRequests`, for operations. */
+  omittedOperations: { count: 'number', failed: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

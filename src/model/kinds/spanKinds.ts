@@ -54,6 +54,8 @@ const rows = {
   poolTask: { label: 'pool task', shape: 'box', group: 'pool tasks' },
   /** A span of the program's own OpenTelemetry. */
   otelSpan: { label: 'OpenTelemetry span', shape: 'box', group: 'OpenTelemetry spans' },
+  /** An operation of GraphQL, a procedure of tRPC, or the call of a tool. Most are a part of a request. */
+  operation: { label: 'operation', shape: 'box', group: 'operations' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

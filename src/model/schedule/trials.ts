@@ -31,6 +31,7 @@ export const trialSteps = [
   'unanswered',
   'crashed',
   'aborted',
+  'query',
 ] as const;
 export type TrialStep = (typeof trialSteps)[number];
 
