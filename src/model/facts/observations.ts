@@ -713,6 +713,8 @@ const rows = {
   operationStarted: { activity: 'number', outer: 'number', isRequested: 'flag' },
   /** As `omittedRequests`, for operations. */
   omittedOperations: { count: 'number', failed: 'number' },
+  /** The last message of HTTP/2 that the thread has sent is the request of the outgoing call that started at `callNs`. */
+  callOnStream: { callNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
