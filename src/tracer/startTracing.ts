@@ -70,6 +70,7 @@ import { type Feature, startFeature, type Tracer } from './sources/feature.ts';
 import { fileSource } from './sources/files.ts';
 import { fileWatchers } from './sources/fileWatchers.ts';
 import { http2Source } from './sources/http2.ts';
+import { http2ExchangeSource } from './sources/http2Exchanges.ts';
 import { httpClientSource } from './sources/httpClients.ts';
 import { httpServerSource } from './sources/httpServers.ts';
 import { lockCells } from './sources/lockCells.ts';
@@ -87,6 +88,7 @@ import { timerCancels } from './sources/timerCancels.ts';
 import { topicOf } from './sources/topics.ts';
 import { userChanges } from './sources/userChanges.ts';
 import { webLocks } from './sources/webLocks.ts';
+import { webSocketSource } from './sources/webSockets.ts';
 import { webStreamSource } from './sources/webStreams.ts';
 import { workerSource } from './sources/workers.ts';
 
@@ -106,6 +108,9 @@ const features: readonly Feature[] = [
   fileSource,
   datagramSource,
   http2Source,
+  // The headers of a stream have their record before its request starts.
+  http2ExchangeSource,
+  webSocketSource,
   portSource,
   asyncCalls,
   // It says which node acts before a message or a line of output gets its record.

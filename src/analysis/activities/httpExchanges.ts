@@ -5,7 +5,7 @@
 //
 // Where that order leaves a choice, as with pipelined requests, the activity gets no message.
 
-import { eventCode, spanCode } from '../../model/codes.ts';
+import { eventCode, spanCode, transportCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex, MessageIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -58,10 +58,13 @@ const byMessage = oncePerTrace((trace) => {
 const exchanges = oncePerTrace((trace): Found => {
   const found: Found = new Map();
   const answers = byThread(trace, observationsOf(trace, 'callAnswered'));
+  const onStreams = byThread(trace, observationsOf(trace, 'callOnStream'));
   for (const [thread, traffic] of trafficByThread(trace)) {
     const reads = readsOf(trace, thread);
     matchRequests(trace, requestsOf(trace)[thread], traffic, reads, found);
-    matchCalls(trace, callsOf(trace)[thread], traffic, reads, answers.get(thread) ?? [], found);
+    const calls = callsOf(trace)[thread];
+    const streams = requestsOnStreams(trace, calls, traffic, onStreams.get(thread) ?? []);
+    matchCalls(trace, calls, traffic, reads, { answers: answers.get(thread) ?? [], streams }, found);
   }
   return found;
 });
@@ -121,12 +124,35 @@ function matchRequests(trace: Trace, requests: readonly SpanIndex[], traffic: Tr
   });
 }
 
+interface CallFact {
+  readonly callNs: Nanoseconds;
+  readonly timeNs: Nanoseconds;
+}
+
+/** By call over HTTP/2: its request. The calls of one connection overlap there, so a response does not lead back to it. */
+function requestsOnStreams(
+  trace: Trace,
+  calls: readonly SpanIndex[],
+  { requestsOut }: Traffic,
+  facts: readonly CallFact[],
+): ReadonlyMap<SpanIndex, MessageIndex> {
+  const sent = facts.length === 0 ? [] : requestsOut.filter((request) => trace.messages.transport[request] === transportCode.http2);
+  const found = new Map<SpanIndex, MessageIndex>();
+  facts.forEach(({ callNs, timeNs }, at) => {
+    const [call, next] = calls.slice(...aroundStart(trace, calls, callNs));
+    const request = sent[countBefore(sent.length, (each) => sentAt(trace, sent[each]) <= timeNs) - 1];
+    const isNew = request !== undefined && sentAt(trace, request) > (facts[at - 1]?.timeNs ?? -1);
+    if (call !== undefined && next === undefined && isNew) found.set(call, request);
+  });
+  return found;
+}
+
 function matchCalls(
   trace: Trace,
   calls: readonly SpanIndex[],
   traffic: Traffic,
   reads: readonly Nanoseconds[],
-  answers: readonly { readonly callNs: Nanoseconds; readonly timeNs: Nanoseconds }[],
+  { answers, streams }: { readonly answers: readonly CallFact[]; readonly streams: ReadonlyMap<SpanIndex, MessageIndex> },
   found: Found,
 ): void {
   const { spans, messages } = trace;
@@ -134,15 +160,18 @@ function matchCalls(
   const taken = new Set<MessageIndex>();
   const add = (call: SpanIndex, request: MessageIndex | undefined, response: MessageIndex): void => {
     if (request === undefined || found.has(call) || !hasMethodOf(trace, call, request)) return;
-    if (sentAt(trace, request) < spans.startNs.at(call) || (response >= 0 && messages.status[response] !== spans.status[call])) return;
+    // Node.js reports a call of `node:http2` only after it has sent its headers.
+    const isTooEarly = sentAt(trace, request) < spans.startNs.at(call) && !streams.has(call);
+    if (isTooEarly || (response >= 0 && messages.status[response] !== spans.status[call])) return;
     found.set(call, { request, response });
     taken.add(request);
   };
   answers.forEach(({ callNs, timeNs }, at) => {
     const [call, next] = calls.slice(...aroundStart(trace, calls, callNs));
     const response = lastRead(trace, traffic.responsesIn, reads, answers[at - 1]?.timeNs ?? -1, timeNs);
-    if (call !== undefined && next === undefined) add(call, requestOf.get(response), response);
+    if (call !== undefined && next === undefined) add(call, streams.get(call) ?? requestOf.get(response), response);
   });
+  for (const [call, request] of streams) add(call, request, -1);
   // Under load, some calls have no span, and their messages would be taken for those of others.
   if (traffic.requestsOut.length > calls.length) return;
   const responseOf = new Map(Array.from(requestOf, ([response, request]) => [request, response]));

@@ -1,12 +1,13 @@
-// Finds the send of a remote call that has no id, by the HTTP request that has carried it.
+// Finds the cause of a remote call that no id links, by the HTTP request or the message that has carried it.
 
-import { spanCode } from '../../model/codes.ts';
+import { spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import type { Receive, Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { exchangeOf } from '../activities/httpExchanges.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { ownerOf } from './owners.ts';
+import { type Owner, ownerAt, ownerOf } from './owners.ts';
+import { sendBehind } from './remoteOwners.ts';
 import { ownerOfStart } from './remoteWork.ts';
 import { startsOf } from './startedSpans.ts';
 
@@ -26,6 +27,24 @@ export function findCarriedSend(trace: Trace, { fact }: Receive, sendsOfOwner: (
   const isUnderWay = ({ fact: sent, settled }: Send): boolean => sent.timeNs <= callNs && (settled?.timeNs ?? Infinity) >= callNs;
   const fitting = sendsOfOwner(caller.span).filter((send) => send.fact.payloadKey === fact.payloadKey && isUnderWay(send));
   return fitting.length === 1 ? fitting[0] : undefined;
+}
+
+/**
+ * For a call from a client without a description: the request that has carried it, or else the owner of the one write that has brought it
+ * through a pipe. Null if unknown.
+ */
+export function findCarrier(trace: Trace, { fact }: Receive): Owner | null {
+  if (fact.handoff !== 'rpc' || fact.task < 0) return null;
+  const request = ownerOf(trace, fact.task);
+  if (request?.basis === 'recorded' && trace.spans.kind[request.span] === spanCode.request) return request;
+
+  const { events, tasks } = trace;
+  const write = sendBehind(trace, fact.task, fact.timeNs);
+  if (write < 0 || events.detail[write] !== transportCode.pipe) return null;
+  // A write that has waited behind another one is passed on by the callback of that one.
+  if (tasks.kind[events.task[write]] === taskCode.io) return null;
+  const writer = ownerAt(trace, events.task[write], events.timeNs.at(write));
+  return writer?.basis === 'recorded' ? { span: writer.span, basis: 'presumed' } : null;
 }
 
 /** By the message that begins their request. */

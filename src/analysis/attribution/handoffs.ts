@@ -13,7 +13,7 @@ import { spanOfFact } from '../activities/taskActivities.ts';
 import { recordedGaps, threadHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { findCarriedSend } from './carriedCalls.ts';
+import { findCarriedSend, findCarrier } from './carriedCalls.ts';
 import type { Owner } from './owners.ts';
 import { ownerOfSend } from './senders.ts';
 
@@ -152,6 +152,8 @@ function createCauses(trace: Trace): (receive: Receive) => Cause {
     const { fact: received, sends, candidates, basis, reason } = receive;
     const carried = findCarriedSend(trace, receive, (owner) => sendsOfActivity(trace, owner));
     if (carried !== undefined) return { received, send: carried, owner: ownerOfSend(trace, carried), basis: 'recorded' };
+    const carrier = reason === undefined ? null : findCarrier(trace, receive);
+    if (carrier !== null) return { received, send: null, owner: carrier, basis: carrier.basis };
     if (reason !== undefined) return { received, send: null, owner: null, basis, reason };
     const sender = ownerOfSend(trace, sends[0]);
     const isPresumed = basis === 'presumed' || candidates > 1;

@@ -17,7 +17,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Owner, ownerOf } from './owners.ts';
 import { remoteOwnerAt } from './remoteOwners.ts';
 
-const reactionCodes: ReadonlySet<number> = new Set([taskCode.promise, taskCode.microtask, taskCode.tick]);
+const reactionCodes: ReadonlySet<number> = new Set([taskCode.promise, taskCode.microtask, taskCode.tick, taskCode.immediate]);
 const knownOwners = oncePerTrace(() => new Map<Send, Owner | null>());
 
 /** Null if the code worked for none, or that is unknown. */
@@ -41,8 +41,8 @@ function findOwner(trace: Trace, { fact }: Send): Owner | null {
 }
 
 /**
- * A client that connects at its first use sends later, perhaps after the response. Only the library's own reactions are then between the
- * call of the request and the send. A timer, a socket or a function of the user could serve other requests too.
+ * A client that connects at its first use sends later, perhaps after the response, and so does a library that flushes in an immediate. Only
+ * the library's own reactions are then between the call of the request and the send. A timer, a socket or a function of the user could serve other requests too.
  */
 function ownerOfLateReaction(trace: Trace, task: TaskIndex): Owner | null {
   const isOfLibrary = (each: TaskIndex): boolean => reactionCodes.has(trace.tasks.kind[each]) && trace.tasks.source[each] === 0;

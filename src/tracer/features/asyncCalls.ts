@@ -59,6 +59,7 @@ export const asyncCalls: Feature = {
       statesRead: () => foreignTimers.record(),
       // A closer look that is due starts before the other features see the request.
       requestReceived: levels?.startRequest,
+      streamRequestReceived: levels?.startRequest,
       afterActivity: () => resources.betweenCallbacks?.(),
       beforeEnd: () => resources.betweenCallbacks?.(),
       // These hooks attribute everything that happens afterwards to the program.

@@ -35,6 +35,7 @@ export class LibraryFiles {
   readonly #packages = new Map<string, DescribedPackage>();
   /** By the folder of an installed package. */
   readonly #fits = new Map<string, boolean>();
+  #undescribed = new Set<string>();
 
   constructor(dependencies: LibraryDependencies) {
     this.#dependencies = dependencies;
@@ -44,10 +45,17 @@ export class LibraryFiles {
     this.#packages.set(name, described);
   }
 
+  /** The trace lists each of these packages as missing when the program loads it. */
+  noteLoadsOf(undescribed: Iterable<string>): void {
+    this.#undescribed = new Set(undescribed);
+  }
+
   /** Empty for most files. */
   placesOf(path: string): readonly FilePlace[] {
     const name = innermostPackageOf(path) ?? '';
     const described = this.#packages.get(name);
+    if (this.#undescribed.delete(name))
+      this.#dependencies.note(`The work that ${name} passes on is not linked, because Trace Concurrency does not support that library.`);
     if (described === undefined) return [];
     const slashed = path.replaceAll('\\', '/');
     const folder = slashed.slice(0, slashed.lastIndexOf(`/node_modules/${name}/`) + `/node_modules/${name}`.length);

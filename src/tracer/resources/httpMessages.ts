@@ -2,16 +2,22 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** The message of Node's diagnostics channels. */
-export interface Exchange {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
+/** What the servers of HTTP/1 and HTTP/2 have in common. */
+export interface ServedExchange {
+  readonly request: Pick<IncomingMessage, 'method' | 'url' | 'rawHeaders'> & { readonly socket?: object };
+  readonly response: { readonly statusCode: number };
   readonly socket: { readonly _handle?: object | null };
   readonly server: object;
 }
 
+/** The message of the diagnostics channels of `node:http`. */
+export interface Exchange extends ServedExchange {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+}
+
 export interface HttpCall {
-  readonly client: 'node:http' | 'undici';
+  readonly client: 'node:http' | 'node:http2' | 'undici';
   /** The object that stands for the call in its client. */
   readonly request: object;
   readonly method: string;

@@ -11,6 +11,7 @@ import type { EmitterClass } from '../resources/emitterClass.ts';
 import type { Exchange, HttpCall } from '../resources/httpMessages.ts';
 import type { Moment, Resource } from '../resources/resource.ts';
 import type { Fill } from '../resources/states.ts';
+import type { StreamExchange } from '../resources/streamExchange.ts';
 import type { WriteMethod } from './writeSizes.ts';
 
 export interface Address {
@@ -71,9 +72,18 @@ export interface Events {
   responseSent: [exchange: Exchange];
   /** A method of a response, or of a request of node:http, is about to be called. `header` stands for all that set headers. */
   responding: [message: { readonly finished: boolean }, method: 'write' | 'end' | 'header', data: unknown];
+  /** A server of HTTP/2 has received the header of a request. */
+  streamRequestReceived: [exchange: StreamExchange, timeNs: number];
+  /** The program's call sends the header of the response. */
+  streamResponding: [exchange: StreamExchange];
+  streamClosed: [exchange: StreamExchange];
+  /** The request with this id is about to end, and its library has responded with this error. */
+  requestFailing: [activity: number, error: unknown];
   callCreated: [call: HttpCall];
   /** It has got a connection. Only undici gives the text of its header. */
   callSent: [call: HttpCall, header: unknown];
+  /** Its request was the last headers of HTTP/2 that were sent. */
+  callOnStream: [call: HttpCall];
   /** The header of a response has been parsed. undici also reports those with a status below 200. */
   callResponded: [call: HttpCall, rawHeaders?: readonly unknown[]];
   /** A part of the body of a response has been parsed. Only undici reports it, from Node.js 24. */
@@ -84,6 +94,16 @@ export interface Events {
   undiciConnecting: [];
   undiciConnected: [socket: object, host: string];
   webSocketOpened: [localHost: unknown, localPort: unknown];
+  /** The listeners of its event `open` are about to run. `url` has the query string. */
+  webSocketOpening: [webSocket: object, side: 'server' | 'client', url: string, protocol: unknown];
+  /** `accept`: the value of the header `Sec-WebSocket-Accept`, which both ends know. */
+  webSocketAccepted: [webSocket: object, accept: string | undefined];
+  /** `isLast`: false if further fragments of the message follow. */
+  webSocketSending: [webSocket: object, data: unknown, isLast: boolean];
+  /** The listeners are about to get a message. `listener`: the first one; undefined if there is none, and null if it is unknown. */
+  webSocketReceiving: [webSocket: object, data: unknown, listener: unknown];
+  /** They have returned without an error. */
+  webSocketReceived: [];
 
   listenCalled: [server: object, options: unknown];
   listenFailed: [server: object, error: unknown];

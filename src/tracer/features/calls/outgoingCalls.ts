@@ -62,6 +62,10 @@ function recordCalls({ recorder }: Tracer): Listening {
       recorder.observe('callSent', 0, { callNs: call.startNs, connectNs: connectTimeOf(http.socket) });
       if (dataProperty(http.socket, 'connecting') === true) connecting.set(http.socket!, call.startNs);
     },
+    callOnStream(http) {
+      const call = recorder.hasFullDetail ? calls.get(http) : undefined;
+      if (call?.activity !== undefined) recorder.observe('callOnStream', 0, { callNs: call.startNs });
+    },
     socketWriting(socket) {
       const callNs = connecting.get(socket);
       if (callNs === undefined || dataProperty(socket, 'connecting') === true) return;

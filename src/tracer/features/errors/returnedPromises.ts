@@ -5,6 +5,7 @@
 import { getPrototypeOf, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { type PromiseState, stateOf } from '../../base/promiseState.ts';
+import type { ServedExchange } from '../../resources/httpMessages.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { currentActivity } from '../../tasks/currentActivity.ts';
 import { Connection } from '../requests/connection.ts';
@@ -37,14 +38,18 @@ export const returnedRejections: Feature = {
   start(tracer) {
     const errors = errorRecorderOf(tracer);
     const returned = returnedPromisesOf(tracer);
+    const arrive = ({ response }: ServedExchange): void => {
+      errors.isServer = true;
+      returned.noteArrival(response);
+    };
+    const end = ({ response }: ServedExchange): void => {
+      if (response.statusCode >= 500) returned.recordRejections(response);
+    };
     return {
-      requestReceived(_handle, { response }) {
-        errors.isServer = true;
-        returned.noteArrival(response);
-      },
-      responseSent({ response }) {
-        if (response.statusCode >= 500) returned.recordRejections(response);
-      },
+      requestReceived: (_handle, exchange) => arrive(exchange),
+      streamRequestReceived: arrive,
+      responseSent: end,
+      streamClosed: end,
       afterActivity: () => returned.release(retainedNs),
       beforeEnd: () => returned.release(0),
     };

@@ -8,6 +8,8 @@ import type { DescribedCode, Library } from './library.ts';
 import { libraryProbesOf, part } from './libraryProbes.ts';
 import { OtelSpans, openTelemetry } from './openTelemetry.ts';
 import { settlementsOf } from './settlements.ts';
+import { undescribedPackages } from './undescribed.ts';
+import { SocketMessages, webSocketTraits } from './webSocketMessages.ts';
 
 /** The ids of the places are in cached edits, so they don't depend on the order in which a program loads its libraries. */
 const idsPerLibrary = 32;
@@ -17,7 +19,7 @@ export const handoffs: Feature = {
   level: 'watch',
   start(tracer) {
     const loaded: Handoffs[] = [];
-    const load = (library: Library): Handoffs => {
+    const load = (library: Omit<Library, 'packages' | 'points'>): Handoffs => {
       const ofLibrary = new Handoffs(tracer, library);
       loaded.push(ofLibrary);
       if (library.hasTakers) ofLibrary.takers.enable();
@@ -25,7 +27,18 @@ export const handoffs: Feature = {
     };
     describe(tracer, openTelemetry, 0, () => new OtelSpans(tracer));
     for (const [at, library] of libraries.entries()) describe(tracer, library, (at + 1) * idsPerLibrary, () => load(library));
+    tracer.loading?.libraries.noteLoadsOf(undescribedPackages);
+    let webSockets: SocketMessages | undefined;
     return {
+      webSocketOpening(webSocket, side, url, protocol) {
+        webSockets ??= new SocketMessages(load(webSocketTraits));
+        webSockets.open(webSocket, side, url, protocol);
+      },
+      webSocketAccepted: (webSocket, accept) => webSockets?.accept(webSocket, accept),
+      webSocketSending: (webSocket, data, isLast) => webSockets?.send(webSocket, data, isLast),
+      webSocketReceiving: (webSocket, data, listener) => webSockets?.receive(webSocket, data, listener),
+      webSocketReceived: () => webSockets?.received(),
+      uncaughtException: (error) => webSockets?.fail(error),
       afterActivity: () => loaded.length > 0 && loaded.map((each) => each.checkOpen(false)).includes(true),
       beforeEnd() {
         for (const each of loaded) each.checkOpen(true);

@@ -51,6 +51,26 @@ export class Settlements {
     };
   }
 
+  /**
+   * As {@link captureNext}, for code that may be no async function. A pending promise counts only if that code has awaited or chained
+   * something. Otherwise it is a signal for later, such as the next item of a queue.
+   */
+  captureWork(): () => object | undefined {
+    let first: object | undefined;
+    let hasReaction = false;
+    const stop = onInit((promise, parent) => {
+      if (this.#recorder.isSuppressed) return;
+      first ??= promise;
+      hasReaction ||= parent !== undefined;
+    });
+    return () => {
+      stop();
+      const isSignal =
+        first !== undefined && !hasReaction && getPrototypeOf(first) === promisePrototype && stateOf(first).kind === 'pending';
+      return isSignal ? undefined : first;
+    };
+  }
+
   /** V8 throws if a hook runs while Node.js cleans up the thread. */
   end(): void {
     this.#removeHook?.();

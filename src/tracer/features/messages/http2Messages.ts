@@ -8,6 +8,7 @@ import type { LoadTriggers } from '../../loading/loadTriggers.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Feature } from '../../sources/feature.ts';
 import { followGrpcValues } from '../../sources/grpcValues.ts';
+import { Connection } from '../requests/connection.ts';
 import { noPorts } from './endpoints.ts';
 import { recordHttp, withoutQuery } from './httpNames.ts';
 import { grpcAnswerOf, grpcMethodOf } from './names/grpcNames.ts';
@@ -47,6 +48,10 @@ export const http2Messages: Feature = {
       http2StreamCreated: (handle, asyncId) => streams.follow(handle as StreamHandle, asyncId),
       http2Headers: (stream, headers, mark) =>
         mark.startsWith('request') ? names.onRequest(stream, headers, mark) : names.onResponse(stream, headers, mark),
+      streamRequestReceived({ stream }) {
+        const followed = streams.of(getSymbolProperty(stream, 'kHandle') as object);
+        if (followed !== undefined) followed.beforeCallback = () => claimStream(tracer.recorder, stream);
+      },
       http2RequestPutOff: (stream) => sites.keep(stream, sites.current('request')),
       http2TrailersSending: (handle) => names.onTrailers(handle),
       http2StreamDestroying(handle) {
@@ -58,6 +63,12 @@ export const http2Messages: Feature = {
     };
   },
 };
+
+/** The handle of a stream is older than its request, so its callbacks would not work for that. */
+function claimStream(recorder: Recorder, stream: object): void {
+  const request = Connection.requestOf(stream);
+  if (request !== undefined) recorder.observe('claim', 0, { activity: request.id, claim: 'scope' }, true);
+}
 
 /** Names the messages of HTTP/2 streams. */
 class Http2Names {

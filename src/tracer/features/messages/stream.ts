@@ -44,6 +44,8 @@ export class Stream {
   framing: Framing | WriteFormat | undefined;
   /** The offset up to which `framing` has seen the bytes. */
   namedUntil = 0;
+  /** It is called at the start of the next callback of the handle, and only once. */
+  beforeCallback: (() => void) | undefined;
   /** Async ids whose callbacks are observed. */
   readonly watched: number[] = [];
 

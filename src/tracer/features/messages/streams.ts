@@ -145,6 +145,8 @@ export class Streams {
   /** Node calls back after each read, but also for other reasons, so `bytesRead` shows whether something was read. */
   #onCallback(stream: Stream, timeNs: number): void {
     try {
+      stream.beforeCallback?.();
+      stream.beforeCallback = undefined;
       this.#skipUnobserved(stream);
       const { bytesRead } = stream.handle;
       const start = stream.read;

@@ -1,15 +1,25 @@
 // Stores the open requests of a connection in private fields of its handle, which is faster than a `WeakMap`.
+// A stream of HTTP/2 counts as a connection with one request.
 
-import type { IncomingMessage } from 'node:http';
+import { isProxy } from '../../base/intrinsics.ts';
 import { ReturnsItsArgument } from '../../base/promiseStamp.ts';
-import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
+import { dataProperty, getSymbolProperty, isObject } from '../../base/properties.ts';
 import type { Activity } from '../../recording/activity.ts';
-import type { Exchange } from '../../resources/httpMessages.ts';
+import type { ServedExchange } from '../../resources/httpMessages.ts';
+
+/** What a library of remote calls says about a request that it serves. */
+interface RemoteCall {
+  readonly route: string;
+  /** Empty for a success. */
+  code: string;
+  hasFailed: boolean;
+  error: unknown;
+}
 
 export interface OpenRequest {
   /** Of its activity. Its calls are recorded with it, also while it has no record itself. */
   readonly id: number;
-  readonly exchange: Exchange;
+  readonly exchange: ServedExchange;
   /** As received: routers change `url`. */
   readonly url: string;
   readonly startNs: number;
@@ -17,6 +27,7 @@ export interface OpenRequest {
   activity: Activity | undefined;
   /** Whether it needs no more checks: it was a trigger, or the start of its response is recorded. */
   isExplained: boolean;
+  call: RemoteCall | undefined;
   /** The request behind it on the same connection. */
   next: OpenRequest | undefined;
 }
@@ -48,7 +59,7 @@ export class Connection extends ReturnsItsArgument {
   }
 
   /** Removes the oldest request, if it is `request`. */
-  static take(handle: object, request: IncomingMessage): OpenRequest | undefined {
+  static take(handle: object, request: object): OpenRequest | undefined {
     if (!(#first in handle)) return undefined;
     const first = handle.#first;
     if (first?.exchange.request !== request) return undefined;
@@ -64,10 +75,27 @@ export class Connection extends ReturnsItsArgument {
 
   /** Undefined unless it is the oldest request of its connection. */
   static requestOf(response: unknown): OpenRequest | undefined {
-    const socket = dataProperty(dataProperty(response, 'req'), 'socket');
+    const first = Connection.#firstOnSocketOf(dataProperty(response, 'req'));
+    return first?.exchange.response === response ? first : Connection.#onStreamOf(response);
+  }
+
+  /** As {@link requestOf}, for the request that the program has got. */
+  static ofRequest(request: object): OpenRequest | undefined {
+    const first = Connection.#firstOnSocketOf(request);
+    return first?.exchange.request === request ? first : Connection.#onStreamOf(request);
+  }
+
+  static #firstOnSocketOf(request: unknown): OpenRequest | undefined {
+    const socket = dataProperty(request, 'socket');
     const handle = typeof socket === 'object' && socket !== null ? getSymbolProperty(socket, 'kHandle') : null;
-    const first = typeof handle === 'object' && handle !== null && #first in handle ? handle.#first : undefined;
-    return first?.exchange.response === response ? first : undefined;
+    return typeof handle === 'object' && handle !== null && #first in handle ? handle.#first : undefined;
+  }
+
+  /** `subject`: a stream of HTTP/2, or its request or response in the compatibility API. */
+  static #onStreamOf(subject: unknown): OpenRequest | undefined {
+    if (!isObject(subject) || isProxy(subject)) return undefined;
+    const stream = getSymbolProperty(subject, 'stream') ?? subject;
+    return isObject(stream) && #first in stream ? stream.#first : undefined;
   }
 
   /** Removes all requests. @returns the oldest one */

@@ -1,6 +1,5 @@
 // Finds the route pattern that Express, Fastify or Next.js has matched for a request, without patching them or calling getters.
 
-import type { IncomingMessage } from 'node:http';
 import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { subscribe } from '../../base/guard.ts';
 import { dataProperty } from '../../base/properties.ts';
@@ -36,7 +35,7 @@ export class FrameworkRoutes {
   }
 
   /** Returns undefined if no route is known. Never throws. */
-  find(request: IncomingMessage, path: string, server: object): string | undefined {
+  find(request: { readonly method?: string | undefined }, path: string, server: object): string | undefined {
     const fastify = this.#fastifyByListener?.get(dataProperty(dataProperty(server, '_events'), 'request') as object);
     return (
       readText(request, nextPattern) ?? findExpressRoute(request, path) ?? (fastify && findFastifyRoute(fastify, request.method, path))
@@ -51,7 +50,7 @@ function readText(owner: object, keys: readonly PropertyKey[]): string | undefin
 }
 
 /** Express doesn't keep the pattern that a router is mounted at, so that part of the path is normalized. */
-function findExpressRoute(request: IncomingMessage, path: string): string | undefined {
+function findExpressRoute(request: object, path: string): string | undefined {
   const pattern = readText(request, ['route', 'path'])?.replace(/\/$/, '');
   if (pattern === undefined) return undefined;
   const segments = path.replace(/\/$/, '').split('/');

@@ -12,19 +12,21 @@ export const ownFailures: Feature = {
   level: 'watch',
   start({ recorder, stacks }) {
     const share = new Share();
+    const record = (response: object): void => {
+      const request = Connection.requestOf(response);
+      if (request === undefined || !stacks.take(share)) return;
+      const { frame, through = [] } = stacks.places?.callerAndCallees() ?? {};
+      // A framework also responds within a call of `next` or of its router, which are no methods of the response.
+      const called = through.at(-1)?.name.split('.').at(-1) ?? 'end';
+      if (frame === undefined || !(called in response)) return;
+      recorder.observe('failureSent', stacks.siteOf(frame), { requestNs: request.startNs, isArrivalExact: request.activity === undefined });
+    };
     return {
       responding(response, method) {
-        const hasFailed = method === 'end' && Number(dataProperty(response, 'statusCode')) >= minServerError;
-        const request = hasFailed ? Connection.requestOf(response) : undefined;
-        if (request === undefined || !stacks.take(share)) return;
-        const { frame, through = [] } = stacks.places?.callerAndCallees() ?? {};
-        // A framework also responds within a call of `next` or of its router, which are no methods of the response.
-        const called = through.at(-1)?.name.split('.').at(-1) ?? 'end';
-        if (frame === undefined || !(called in response)) return;
-        recorder.observe('failureSent', stacks.siteOf(frame), {
-          requestNs: request.startNs,
-          isArrivalExact: request.activity === undefined,
-        });
+        if (method === 'end' && Number(dataProperty(response, 'statusCode')) >= minServerError) record(response);
+      },
+      streamResponding({ response, handedOut }) {
+        if (response.statusCode >= minServerError && recorder.hasFullDetail) record(handedOut);
       },
     };
   },

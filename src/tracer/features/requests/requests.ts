@@ -1,12 +1,14 @@
-// Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
+// Records each request to an HTTP server as an activity, from its headers until its response is sent or its connection or stream closes.
 
 import { statusOf } from '../../../model/wire/responses.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import type { Exchange } from '../../resources/httpMessages.ts';
+import type { ServedExchange } from '../../resources/httpMessages.ts';
+import type { StreamExchange } from '../../resources/streamExchange.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
+import { topicOf } from '../../sources/topics.ts';
 import { claim } from '../../tasks/currentActivity.ts';
 import { ChunkTimes } from './chunkTimes.ts';
 import { Connection, type OpenRequest } from './connection.ts';
@@ -32,6 +34,8 @@ export const serverRequests: Feature = {
     return {
       requestReceived: (handle, exchange, timeNs) => requests.start(handle, exchange, timeNs),
       responseSent: (exchange) => requests.finish(exchange),
+      streamRequestReceived: (exchange, timeNs) => requests.startStream(exchange, timeNs),
+      streamClosed: (exchange) => requests.closeStream(exchange),
       responding(message, method, data) {
         if (method === 'write') requests.write(message);
         if (method === 'end' && data && typeof data !== 'function') requests.writeLast(message);
@@ -151,27 +155,41 @@ class Requests {
     return this.#recorder.startActivity('request', name, open.startNs, open.id);
   }
 
-  start(handle: object, exchange: Exchange, startNs: number): void {
+  /** @returns the id of its activity */
+  start(handle: object, exchange: ServedExchange, startNs: number): number {
     const { request } = exchange;
     const recorder = this.#recorder;
     const activity = this.#served.keepsAtStart(startNs) ? this.#startNow(request) : undefined;
     const id = activity?.id ?? ++recorder.lastActivity;
     claim(recorder, id, activity !== undefined);
-    Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
+    Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, call: undefined, next: undefined });
+    return id;
   }
 
-  #startNow({ method, url }: Exchange['request']): Activity {
+  /** The callback of a session serves all its streams. It works for this one only until it has queued the tick that calls the handler. */
+  startStream(exchange: StreamExchange, startNs: number): void {
+    const activity = this.start(exchange.stream, exchange, startNs);
+    const { recorder, resources } = this.#tracer;
+    if (recorder.hasFullDetail) resources.watchOwnTicks(() => recorder.observe('handlerReturned', 0, { activity }, true));
+  }
+
+  closeStream(exchange: StreamExchange): void {
+    const open = Connection.close(exchange.stream);
+    if (open !== undefined) this.#end(open, exchange.isSent);
+  }
+
+  #startNow({ method, url }: ServedExchange['request']): Activity {
     return this.#recorder.startActivity('request', this.#provisionalName(method!, normalizePath(urlPathOf(url!))));
   }
 
-  finish({ request, socket }: Exchange): void {
+  finish({ request, socket }: ServedExchange): void {
     const open = socket._handle && Connection.take(socket._handle, request);
     if (open) this.#end(open, true);
   }
 
   #end(open: OpenRequest, isSent: boolean): void {
     const recorder = this.#recorder;
-    const hasFailed = open.exchange.response.statusCode >= 500;
+    const hasFailed = isFailure(open);
     const durationNs = recorder.now() - open.startNs;
     const isKept = this.#served.keepsAtEnd(durationNs, hasFailed, open.activity !== undefined);
     if (!isKept && isSent) this.#served.omitted.add(hasFailed);
@@ -179,7 +197,9 @@ class Requests {
     this.#recordChunks(open);
     const name = this.#nameOf(open);
     const handler = this.#tracer.registry.of(open.exchange.response)?.handler ?? 0;
-    recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent, handler));
+    const activity = open.activity ?? this.#startLate(open, name);
+    if (open.call?.hasFailed) topicOf('requestFailing').publish(open.id, open.call.error);
+    recorder.endActivity(activity, resultOf(open, name, isSent, handler));
     if (isNotable(durationNs, hasFailed)) this.#recordPath(open);
     this.#served.reportEnd(durationNs, name);
   }
@@ -188,9 +208,9 @@ class Requests {
     this.#recorder.observe('requestPath', 0, { requestNs: startNs, route: `${request.method} ${urlPathOf(url)}` }, true);
   }
 
-  #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {
+  #nameOf({ exchange: { request, response, server }, url, call }: OpenRequest): string {
     const path = urlPathOf(url);
-    const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
+    const route = call?.route ?? this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
     return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }
 }
@@ -203,8 +223,14 @@ function isWritten({ exchange: { response } }: OpenRequest, handle: { readonly w
   return dataProperty(response, 'finished') === true && dataProperty(response, 'outputSize') === 0 && handle.writeQueueSize === 0;
 }
 
-function resultOf({ request, response: { statusCode } }: Exchange, name: string, isSent: boolean, site: number): ActivityResult {
+function isFailure({ exchange, call }: OpenRequest): boolean {
+  return exchange.response.statusCode >= 500 || call?.hasFailed === true;
+}
+
+function resultOf(open: OpenRequest, name: string, isSent: boolean, site: number): ActivityResult {
+  const { request, response } = open.exchange;
   const traceId = traceIdOf(request);
   if (!isSent) return { name, outcome: 'unfinished', site, traceId };
-  return { name, outcome: statusCode < 500 ? 'succeeded' : 'failed', status: statusOf(statusCode), site, traceId };
+  const outcome = isFailure(open) ? 'failed' : 'succeeded';
+  return { name, outcome, status: statusOf(response.statusCode), detail: open.call?.code ?? '', site, traceId };
 }

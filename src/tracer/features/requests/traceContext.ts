@@ -1,8 +1,8 @@
 // Finds the id of the distributed trace that a request belongs to. No other part of a header is recorded.
 
-import type { IncomingMessage } from 'node:http';
 import { isTraceId } from '../../../model/contract/traceId.ts';
 import { dataProperty } from '../../base/properties.ts';
+import type { ServedExchange } from '../../resources/httpMessages.ts';
 
 /** W3C Trace Context, section 3.2. Only later versions than 00 may have further fields. */
 const traceparent = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32}-(?!0{16})[0-9a-f]{16})-[0-9a-f]{2}(?:$|(?<!^00.{53})-)/;
@@ -24,7 +24,7 @@ interface Span {
 }
 
 /** To be called when the response has been sent. Returns '' if there is no id. Never throws. */
-export function traceIdOf(request: IncomingMessage): string {
+export function traceIdOf(request: ServedExchange['request']): string {
   try {
     const id = fromOpenTelemetry(request) ?? parentInRawHeaders(request.rawHeaders)?.slice(0, traceIdLength);
     return isTraceId(id) ? id : '';
@@ -48,7 +48,7 @@ export function parentInRawHeaders(rawHeaders: readonly string[]): string | unde
   return undefined;
 }
 
-function fromOpenTelemetry(request: IncomingMessage): unknown {
+function fromOpenTelemetry(request: ServedExchange['request']): unknown {
   const span = (globalThis as { [apiKey]?: OpenTelemetry })[apiKey]?.context?.active().getValue(requestKey)?.span;
   const attributes = span?.attributes;
   if (attributes === undefined) return undefined;

@@ -3,6 +3,8 @@
 import type { Http2Stream } from 'node:http2';
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { dataProperty, getSymbolProperty } from '../../../base/properties.ts';
+import { describedPeers } from '../../../resources/streamExchange.ts';
+import { isServerError, statusNameOf } from '../grpcStatuses.ts';
 import type { Handling } from '../handling.ts';
 import type { Id } from '../items.ts';
 import type { Library } from '../library.ts';
@@ -21,11 +23,6 @@ interface ServerCall {
   readonly deadline: number;
 }
 
-// biome-ignore format: a list
-const statuses = ['', 'CANCELLED', 'UNKNOWN', 'INVALID_ARGUMENT', 'DEADLINE_EXCEEDED', 'NOT_FOUND', 'ALREADY_EXISTS', 'PERMISSION_DENIED',
-  'RESOURCE_EXHAUSTED', 'FAILED_PRECONDITION', 'ABORTED', 'OUT_OF_RANGE', 'UNIMPLEMENTED', 'INTERNAL', 'UNAVAILABLE', 'DATA_LOSS', 'UNAUTHENTICATED'];
-/** As in OpenTelemetry. The others are like a status 4xx of HTTP. */
-const serverErrors = ['UNKNOWN', 'DEADLINE_EXCEEDED', 'UNIMPLEMENTED', 'INTERNAL', 'UNAVAILABLE', 'DATA_LOSS'];
 const resolvingCall = /\/build\/src\/resolving-call\.js$/;
 const server = /\/build\/src\/server\.js$/;
 const serverCall = /\/build\/src\/server-interceptors\.js$/;
@@ -69,7 +66,7 @@ export const grpc: Library = {
       file: resolvingCall,
       inside: /outputStatus/,
       values: 'this, status.code',
-      start: (_, [call, code]: [object, number]) => sends.get(call)?.settle(undefined, statuses[code] ?? 'UNKNOWN'),
+      start: (_, [call, code]: [object, number]) => sends.get(call)?.settle(undefined, statusNameOf(code)),
     },
     {
       file: server,
@@ -102,6 +99,11 @@ export const grpc: Library = {
       start: (handoffs, [call]: [ServerCall]) => cancel(handoffs.find(call), call, 'DEADLINE_EXCEEDED'),
     },
     {
+      file: /\/build\/src\/(?:server|transport)\.js$/,
+      call: /http2\.(?:connect|createServer|createSecureServer)/,
+      start: () => ({ returned: (peer) => void describedPeers.add(peer as object) }),
+    },
+    {
       file: serverCall,
       inside: /notifyOnCancel/,
       values: 'this',
@@ -122,10 +124,10 @@ function respond(handling: Handling | undefined, error: unknown): void {
 }
 
 function end(handling: Handling | undefined, code: unknown, error: unknown): void {
-  if (handling === undefined || (canceled.has(handling) && code === statuses.indexOf('DEADLINE_EXCEEDED') && !error)) return;
-  const status = (typeof code === 'number' ? statuses[code] : undefined) ?? 'UNKNOWN';
+  const status = statusNameOf(code);
+  if (handling === undefined || (canceled.has(handling) && status === 'DEADLINE_EXCEEDED' && !error)) return;
   handling.detail = status || handling.detail;
-  handling.end(serverErrors.includes(status) ? 'failed' : 'succeeded', error ?? undefined);
+  handling.end(isServerError(status) ? 'failed' : 'succeeded', error ?? undefined);
 }
 
 /** A stream of responses has no end but the caller's. */

@@ -4,7 +4,7 @@ import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { dataProperty, isObject } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Item } from '../items.ts';
-import type { Library } from '../library.ts';
+import type { Library, Point } from '../library.ts';
 import { jsonPayloadOf } from '../payloads.ts';
 import type { Sent } from '../sent.ts';
 
@@ -32,39 +32,11 @@ export const mcp: Library = {
     '@modelcontextprotocol/sdk': ['1.10', '2'],
     '@modelcontextprotocol/server': ['2.0', '3'],
     '@modelcontextprotocol/client': ['2.0', '3'],
+    '@ai-sdk/mcp': ['1.0', '3'],
   },
   points: [
-    {
-      file: protocol,
-      call: /this\._responseHandlers\.set/,
-      values: 'this, jsonrpcRequest',
-      start(handoffs, [client, request]: [Protocol, Request]) {
-        if (request.method !== 'tools/call') return;
-        const transport = client._transport;
-        const peer = sessionOf(transport) ?? serverPidOf(transport);
-        sends.set(client, (sends.get(client) ?? new Map()).set(request.id, handoffs.send(itemOf(handoffs, request, peer))));
-      },
-    },
-    {
-      file: protocol,
-      inside: /_onresponse/,
-      values: 'this, response',
-      start(_, [client, { id, result }]: [Protocol, { id: unknown; result?: { isError?: boolean } }]) {
-        sends
-          .get(client)
-          ?.get(Number(id))
-          ?.settle(undefined, result === undefined || result.isError ? 'Error' : '');
-      },
-    },
-    {
-      file: protocol,
-      call: /this\._responseHandlers\.delete/,
-      values: 'this',
-      start(_, [client]: [Protocol], [id]: [number]) {
-        sends.get(client)?.get(id)?.settle(undefined, 'CANCELLED');
-        sends.get(client)?.delete(id);
-      },
-    },
+    ...pointsOfClient(protocol, '_'),
+    ...pointsOfClient(/\/@ai-sdk\/mcp\/dist\/index\.m?js$/, ''),
     {
       file: protocol,
       inside: /_onrequest/,
@@ -91,6 +63,41 @@ export const mcp: Library = {
   ],
 };
 
+/** `prefix`: of the private members of the client. */
+function pointsOfClient(file: RegExp, prefix: string): readonly Point[] {
+  const inRequest = prefix === '' ? { file, inside: /request(?:Once)?/ } : { file };
+  return [
+    {
+      ...inRequest,
+      call: /this\._?responseHandlers\.set/,
+      values: `this, this.${prefix}transport, jsonrpcRequest`,
+      start(handoffs, [client, transport, request]: [object, unknown, Request]) {
+        if (request.method !== 'tools/call') return;
+        const peer = sessionOf(transport) ?? serverPidOf(transport);
+        sends.set(client, (sends.get(client) ?? new Map()).set(request.id, handoffs.send(itemOf(handoffs, request, peer))));
+      },
+    },
+    {
+      file,
+      inside: /_onresponse|onResponse/,
+      values: 'this, response',
+      start(_, [client, { id, result }]: [object, { id: unknown; result?: { isError?: boolean } }]) {
+        const sent = sends.get(client)?.get(Number(id));
+        sent?.settle(undefined, result === undefined || result.isError ? 'Error' : '');
+      },
+    },
+    {
+      file,
+      call: /this\._?responseHandlers\.delete/,
+      values: 'this',
+      start(_, [client]: [object], [id]: [number]) {
+        sends.get(client)?.get(id)?.settle(undefined, 'CANCELLED');
+        sends.get(client)?.delete(id);
+      },
+    },
+  ];
+}
+
 function handle(handoffs: Handoffs, server: Protocol, request: Request, context: object): CallObserver {
   const transport = server._transport;
   const peer = sessionOf(transport) ?? (dataProperty(transport, '_stdin') === undefined ? undefined : process.pid);
@@ -115,7 +122,7 @@ function itemOf(handoffs: Handoffs, { id, params }: Request, peer: unknown): Ite
 
 /** Undefined if the child is a launcher such as `npx`, whose pid the server does not have. */
 function serverPidOf(transport: unknown): unknown {
-  const child = dataProperty(transport, '_process');
+  const child = dataProperty(transport, '_process') ?? dataProperty(transport, 'process');
   return /(?:^|[\\/])node(?:\.exe)?$/.test(`${dataProperty(child, 'spawnfile')}`) ? dataProperty(child, 'pid') : undefined;
 }
 

@@ -4,6 +4,7 @@ import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver } from '../items.ts';
 import type { Library } from '../library.ts';
+import { observeListeners } from '../listenerCalls.ts';
 import { onCommand, onPublication, onReply } from '../redisQueues.ts';
 import { redisDatabaseOf, unknownPort } from '../redisServers.ts';
 
@@ -115,20 +116,8 @@ function offerResult({ takers }: Handoffs, reply: unknown): CallObserver | undef
   return takers.isOffered(reply) ? { fulfilled: (result: unknown) => takers.replaceOffer(reply, result) } : undefined;
 }
 
-/** `emit` does not return the promise of an async listener. */
 function onEvent(handoffs: Handoffs, client: object, event: string, args: readonly unknown[]): CallObserver | undefined {
   const listener = publicationEvents.test(event) ? dataProperty(dataProperty(client, '_events'), event) : undefined;
   if (listener === undefined) return undefined;
-  const handling = onPublication(handoffs, listener as object, args.at(-2), args.at(-1), listener, client);
-  const promiseOfListener = handoffs.settlements.captureNext();
-  return {
-    returned() {
-      const promise = promiseOfListener();
-      handling.returned();
-      return promise;
-    },
-    fulfilled: () => handling.fulfilled(),
-    rejected: (error) => handling.rejected(error),
-    lost: () => handling.lost(),
-  };
+  return observeListeners(handoffs, onPublication(handoffs, listener as object, args.at(-2), args.at(-1), listener, client));
 }

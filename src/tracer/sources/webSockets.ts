@@ -1,0 +1,133 @@
+// The source of the messages of WebSockets: those of the package ws, and those of Node's own client.
+//
+// The classes of ws are recognized by their methods, and not by their files, because servers often ship a minified copy of it.
+
+import { subscribe } from '../base/guard.ts';
+import { getOwnPropertyDescriptor, getPrototypeOf, SafeWeakMap, SafeWeakSet } from '../base/intrinsics.ts';
+import { type Observer, observe, observeSubclass } from '../base/patch.ts';
+import { dataProperty, definerOf, isObject } from '../base/properties.ts';
+import type { Feature } from './feature.ts';
+import { topicOf } from './topics.ts';
+
+const name = 'WebSockets';
+const acceptHeader = 'sec-websocket-accept';
+const open = 1;
+
+interface NodeWebSocket {
+  readonly url: string;
+  readonly protocol: string;
+  readonly readyState: number;
+}
+
+/** By socket: what its server or client has seen of the handshake. */
+const handshakes = new SafeWeakMap<object, { readonly key: string; readonly url: string }>();
+const patched = new SafeWeakSet<object>();
+
+export const webSocketSource: Feature = {
+  name,
+  level: 'watch',
+  start() {
+    subscribe(name, 'undici:websocket:open', ({ websocket, handshakeResponse }) => {
+      const accept = dataProperty(dataProperty(handshakeResponse, 'headers'), acceptHeader);
+      if (isObject(websocket)) topicOf('webSocketAccepted').publish(websocket, typeof accept === 'string' ? accept : undefined);
+    });
+    return {
+      emitterClassAdded(prototype) {
+        patchOnce(classWith(prototype, 'completeUpgrade', 'handleUpgrade'), observeServers);
+        patchOnce(classWith(prototype, 'setSocket', 'emitClose'), observeSockets);
+      },
+      callCreated({ upgrade }) {
+        if (upgrade === 'websocket') patchOnce(nodeClass(), observeNodeClients);
+      },
+    };
+  },
+};
+
+function classWith(prototype: object, method: string, otherMethod: string): object | undefined {
+  const definer = definerOf(prototype, method);
+  return dataProperty(definer, otherMethod) === undefined ? undefined : definer;
+}
+
+/** Undefined if the program has replaced the global. */
+function nodeClass(): object | undefined {
+  const global: unknown = getOwnPropertyDescriptor(globalThis, 'WebSocket')?.value;
+  const prototype: unknown = typeof global === 'function' ? getOwnPropertyDescriptor(global, 'prototype')?.value : undefined;
+  return isObject(prototype) && getPrototypeOf(prototype) === EventTarget.prototype ? prototype : undefined;
+}
+
+function patchOnce(prototype: object | undefined, patch: (prototype: object) => void): void {
+  if (prototype === undefined || patched.has(prototype)) return;
+  patched.add(prototype);
+  patch(prototype);
+}
+
+function observeServers(prototype: object): void {
+  observe(name, prototype, 'completeUpgrade', {
+    raisesLimit: true,
+    before(_server, { 1: key, 3: request, 4: socket }) {
+      const url = dataProperty(request, 'url');
+      if (typeof key === 'string' && typeof url === 'string' && isObject(socket)) handshakes.set(socket, { key, url });
+    },
+  });
+}
+
+function observeSockets(prototype: object): void {
+  const responses = new SafeWeakMap<object, unknown>();
+  const openSocket = (webSocket: object, socket: unknown): void => {
+    const atServer = handshakes.get(socket as object);
+    const url = atServer?.url ?? dataProperty(webSocket, '_url');
+    if (typeof url !== 'string') return;
+    topicOf('webSocketOpening').publish(webSocket, atServer ? 'server' : 'client', url, dataProperty(webSocket, '_protocol'));
+    topicOf('webSocketAccepted').publish(webSocket, atServer ? acceptOf(atServer.key) : acceptIn(responses.get(webSocket)));
+    responses.delete(webSocket);
+  };
+  observeSubclass(name, prototype, 'emit', {
+    raisesLimit: true,
+    before(webSocket, { 0: event, 1: data }) {
+      if (event === 'message') topicOf('webSocketReceiving').publish(webSocket, data, listenerOfWs(webSocket));
+      else if (event === 'upgrade') responses.set(webSocket, data);
+      else if (event === 'open') openSocket(webSocket, dataProperty(webSocket, '_socket'));
+    },
+    after: (_webSocket, args) => args[0] === 'message' && topicOf('webSocketReceived').publish(),
+  });
+  observe(name, prototype, 'send', {
+    raisesLimit: true,
+    before(webSocket, { 0: data, 1: options }) {
+      const isLast = dataProperty(options, 'fin') !== false;
+      if (dataProperty(webSocket, '_readyState') === open) topicOf('webSocketSending').publish(webSocket, data, isLast);
+    },
+  });
+}
+
+function listenerOfWs(webSocket: object): unknown {
+  const listeners = dataProperty(dataProperty(webSocket, '_events'), 'message');
+  return Array.isArray(listeners) ? listeners[0] : listeners;
+}
+
+function observeNodeClients(prototype: object): void {
+  const onEvent: Observer<NodeWebSocket> = {
+    raisesLimit: true,
+    before(webSocket, { 0: event }) {
+      const { type, data } = event as MessageEvent;
+      if (type === 'open') topicOf('webSocketOpening').publish(webSocket, 'client', webSocket.url, webSocket.protocol);
+      if (type === 'message') topicOf('webSocketReceiving').publish(webSocket, data, null);
+    },
+    after: (_webSocket, { 0: event }) => (event as Event).type === 'message' && topicOf('webSocketReceived').publish(),
+  };
+  observeSubclass(name, prototype, 'dispatchEvent', onEvent as Observer);
+  observe<NodeWebSocket>(name, prototype, 'send', {
+    raisesLimit: true,
+    before: (webSocket, args) => webSocket.readyState === open && topicOf('webSocketSending').publish(webSocket, args[0], true),
+  });
+}
+
+/** RFC 6455, section 4.2.2. */
+function acceptOf(key: string): string {
+  return process.getBuiltinModule('node:crypto').hash('sha1', `${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`, 'base64');
+}
+
+function acceptIn(response: unknown): string | undefined {
+  const headers = (dataProperty(response, 'rawHeaders') ?? []) as readonly string[];
+  const at = headers.findIndex((each) => each.toLowerCase() === acceptHeader);
+  return at < 0 ? undefined : headers[at + 1];
+}
