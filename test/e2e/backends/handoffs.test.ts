@@ -12,6 +12,7 @@ import { activityOutcomes } from '../../../src/model/vocabulary.ts';
 import { recordedBytesOf } from '../../support/recordedBytes.ts';
 import { printed } from '../../support/scoreFlows.ts';
 import { record } from '../support/record.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder, run } from '../support/runs.ts';
 
 const library = `module.exports = class Channel {
@@ -92,4 +93,13 @@ it.each([
   const { trace, stdout } = await recordProject(cwd, '--level=full');
   expect([stdout, sendsOf(trace), handlersOf(trace)]).toEqual(['got\n', [], []]);
   expect(trace.header.gaps.join()).toContain(note);
+});
+
+it('lists a library without a description as missing, and the run is still checked', async () => {
+  const cwd = createProject(`require('bee-queue');`);
+  mkdirSync(join(cwd, 'node_modules/bee-queue'));
+  writeFileSync(join(cwd, 'node_modules/bee-queue/index.js'), '');
+  const { trace, file } = await recordProject(cwd, '--level=full');
+  expect(trace.header.gaps.filter((gap) => gap.includes('bee-queue passes on is not linked'))).toHaveLength(1);
+  expect((await runCliHere(cwd, 'check', file)).code).toBe(0);
 });

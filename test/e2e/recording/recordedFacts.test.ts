@@ -148,6 +148,7 @@ const inOtherTests = {
   'e2e/storage/version.test.ts': ['tracerVersion'],
   'e2e/projects/include.test.ts': ['pathIncluded', 'fileLoaded'],
   'integration/packages/runners.test.ts': ['testFile'],
+  'e2e/backends/http2Requests.test.ts': ['callOnStream'],
   'e2e/backends/owners.test.ts': ['claim'],
   'e2e/storage/merge.test.ts': ['tlsSession'],
   'e2e/recording/watch.test.ts': ['omittedRequests'],

@@ -7,7 +7,7 @@ import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
 import { noteUncheckedCommands } from '../../../src/analysis/rules/read-await-write/uncheckedCommands.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { transportCode } from '../../../src/model/codes.ts';
+import { spanCode, transportCode } from '../../../src/model/codes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { record } from '../../e2e/support/record.ts';
 import { root } from '../../e2e/support/runs.ts';
@@ -77,14 +77,27 @@ const cases: Record<string, Case> = {
         '7 DATA_LOSS',
         '8 CANCELLED',
       ]);
+      expect([countOf(trace, 'request'), countOf(trace, 'outgoing')]).toEqual([100, 100]);
       const writers = new Set(ownersOfWrites(trace, transportCode.http2));
       expect(printed(trace, 'order').filter(({ owner }) => !writers.has(owner!.span))).toEqual([]);
     },
   },
-  socketIo: { activity: 'order', count: 100, hasId: (order) => order >= 100 },
+  socketIo: { activity: 'order', count: 100, hasId: (order) => order >= 100, check: (trace) => expect(countOf(trace, 'event')).toBe(100) },
   piscina: { activity: 'resize', count: 100 },
+  tinypool: { activity: 'resize', count: 100 },
+  mqtt: { activity: 'orders/:id', count: 100, hasId: () => false, check: (trace) => expect(countOf(trace, 'event')).toBe(0) },
+  webSockets: {
+    activity: 'WS /rooms/:id',
+    count: 100,
+    check: ({ messages }) => expect(Array.from(messages.transport)).not.toContain(transportCode.broker),
+  },
   mcp: { activity: 'check_stock', count: 100, outcomes: ['failed'], errors: 1 },
+  mcpOfAiSdk: { activity: 'check_stock', count: 100, outcomes: ['failed'], errors: 1 },
 };
+
+function countOf({ spans }: Trace, kind: keyof typeof spanCode): number {
+  return Array.from(spans.kind).filter((code) => code === spanCode[kind]).length;
+}
 
 function expectNoUnreadScript(trace: Trace): void {
   expect(trace.commands!.some(({ content }) => content?.shape.startsWith('EVALSHA'))).toBe(true);

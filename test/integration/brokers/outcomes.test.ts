@@ -80,6 +80,11 @@ const libraries: Record<string, Library> = {
   amqplib: { server: 'rabbitMq', cases: { ...common, forgotten: recovery } },
   kafkajs: { server: 'kafka', cases: { ...common, batch: recovery } },
   piscina: { cases: { success, error: failure, unstorable: failure } },
+  tinypool: {
+    cases: { success, error: failure, unstorable: failure, aborted: [] },
+    check: (trace, sendsOf) => expect(whyNoHandler(trace, sendsOf('aborted')[0])).toBe('failed'),
+  },
+  mqtt: { cases: { success, error: failure } },
   grpc: { cases: { success, error: failure, unstorable: failure } },
   mcp: {
     cases: { success, twin: success, error: failure, reported: failure },
