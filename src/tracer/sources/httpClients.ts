@@ -1,4 +1,4 @@
-// The source of the events of HTTP/1 clients: node:http, and undici, which implements `fetch`.
+// The source of the events of two HTTP clients: node:http, and undici, which implements `fetch`.
 
 import type { IncomingMessage } from 'node:http';
 import { subscribe } from '../base/guard.ts';

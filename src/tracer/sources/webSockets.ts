@@ -21,6 +21,8 @@ interface NodeWebSocket {
 
 /** By socket: what its server or client has seen of the handshake. */
 const handshakes = new SafeWeakMap<object, { readonly key: string; readonly url: string }>();
+/** By the object with which ws writes the frames of a WebSocket. */
+const bySender = new SafeWeakMap<object, object>();
 const patched = new SafeWeakSet<object>();
 
 export const webSocketSource: Feature = {
@@ -76,7 +78,10 @@ function observeSockets(prototype: object): void {
   const openSocket = (webSocket: object, socket: unknown): void => {
     const atServer = handshakes.get(socket as object);
     const url = atServer?.url ?? dataProperty(webSocket, '_url');
-    if (typeof url !== 'string') return;
+    const sender = dataProperty(webSocket, '_sender');
+    if (typeof url !== 'string' || !isObject(sender)) return;
+    bySender.set(sender, webSocket);
+    patchOnce(getPrototypeOf(sender), observeSenders);
     topicOf('webSocketOpening').publish(webSocket, atServer ? 'server' : 'client', url, dataProperty(webSocket, '_protocol'));
     topicOf('webSocketAccepted').publish(webSocket, atServer ? acceptOf(atServer.key) : acceptIn(responses.get(webSocket)));
     responses.delete(webSocket);
@@ -90,11 +95,15 @@ function observeSockets(prototype: object): void {
     },
     after: (_webSocket, args) => args[0] === 'message' && topicOf('webSocketReceived').publish(),
   });
+}
+
+/** The program may call `send` of a WebSocket through a proxy, as crossws does, but its sender is always itself. */
+function observeSenders(prototype: object): void {
   observe(name, prototype, 'send', {
     raisesLimit: true,
-    before(webSocket, { 0: data, 1: options }) {
-      const isLast = dataProperty(options, 'fin') !== false;
-      if (dataProperty(webSocket, '_readyState') === open) topicOf('webSocketSending').publish(webSocket, data, isLast);
+    before(sender, { 0: data, 1: options }) {
+      const webSocket = bySender.get(sender);
+      if (webSocket !== undefined) topicOf('webSocketSending').publish(webSocket, data, dataProperty(options, 'fin') !== false);
     },
   });
 }

@@ -75,7 +75,8 @@ export class Handoffs {
 
   /** The parts of a key that are in the program's source; empty if there are none. */
   spelledName(key: string): string {
-    return namesOf(this.#tracer)?.ofTopic('', withoutMailAddresses(key.slice(0, maxKeyLength))) ?? '';
+    const name = namesOf(this.#tracer)?.ofTopic('', withoutMailAddresses(key.slice(0, maxKeyLength))) ?? '';
+    return /[a-z]/i.test(name) ? name : '';
   }
 
   /** The running code sends something. At level `watch`, only an id can link it, so a send without one gets no record. */

@@ -86,9 +86,9 @@ export function spelledParts(topic: string, spelling: Spelling): string {
   let name = '';
   for (let start = 0, end = 0; end <= topic.length && name.length <= maxNameLength; end++) {
     const separator = topic[end] ?? '';
-    if (!'/:.'.includes(separator)) continue;
+    if (!'/:.#'.includes(separator)) continue;
     const part = topic.slice(start, end);
-    const isWord = part === '' || part === '+' || part === '#' || (isIdentifier(part, 1) && spelling.spells(part, true));
+    const isWord = part === '' || part === '+' || (isIdentifier(part, 1) && spelling.spells(part, true));
     name += (isWord ? part : '*') + separator;
     start = end + 1;
   }
