@@ -81,9 +81,7 @@ export function resultOf(trace: Trace, span: SpanIndex): string {
   const { spans, strings } = trace;
   if (isScriptMiss(trace, span) || isQueuedInMulti(trace, span)) return '';
   const outcome = outcomeOfAttempt(trace, span);
-  // The code of a remote call can be behind status 200.
-  const code = spans.kind[span] === spanCode.request ? strings[spans.detail[span]] : '';
-  if (spans.status[span] > 0 && outcome !== 'unfinished') return code || String(spans.status[span]);
+  if (spans.status[span] > 0 && outcome !== 'unfinished') return String(spans.status[span]);
   if (isFailure(spans.kind[span], outcome)) return t('failed');
   if (outcome !== 'succeeded') return t(outcome);
   if (spans.kind[span] === spanCode.command) return '';

@@ -25,8 +25,7 @@ const maxCandidates = 16;
 /** Null if the activity has not failed, or no error is known to be the reason. O(its errors + its tasks). */
 export function errorBehind(trace: Trace, span: SpanIndex): RecordedError | null {
   const { kind, outcome, endNs } = trace.spans;
-  const result = errorsOfActivity(trace, span).findLast(({ isResult }) => isResult);
-  if (result !== undefined || kind[span] !== spanCode.request) return result ?? null;
+  if (kind[span] !== spanCode.request) return errorsOfActivity(trace, span).findLast(({ isResult }) => isResult) ?? null;
   if (outcome[span] !== activityCode.failed && outcome[span] !== activityCode.unfinished) return null;
   const untilNs = endNs.at(span) || Number.POSITIVE_INFINITY;
   const candidates = errorsOfActivity(trace, span).flatMap((error) => decidingSteps(error, untilNs).map((step) => ({ error, step })));

@@ -77,8 +77,6 @@ export interface Events {
   /** The program's call sends the header of the response. */
   streamResponding: [exchange: StreamExchange];
   streamClosed: [exchange: StreamExchange];
-  /** The request with this id is about to end, and its library has responded with this error. */
-  requestFailing: [activity: number, error: unknown];
   callCreated: [call: HttpCall];
   /** It has got a connection. Only undici gives the text of its header. */
   callSent: [call: HttpCall, header: unknown];

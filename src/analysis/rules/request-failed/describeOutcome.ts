@@ -19,7 +19,7 @@ export function nameOf({ spans, strings }: Trace, span: SpanIndex): string {
 
 /** The status of a response, or the code with which a handler has failed; empty if it has none. */
 export function resultOf({ spans, strings }: Trace, span: SpanIndex): string {
-  return strings[spans.detail[span]] || (spans.kind[span] === spanCode.request ? String(spans.status[span]) : '');
+  return spans.kind[span] === spanCode.request ? String(spans.status[span]) : strings[spans.detail[span]];
 }
 
 /** The attempts of a job count once. */

@@ -33,9 +33,6 @@ export const failedOwners: Feature = {
 
     recorder.beforeFailure = (activity, outcome) => guarded(name, endActivity, activity, outcome);
     return {
-      requestFailing(activity, error) {
-        if (errors.takeBudget(0)) recorder.observe('handlerFailed', 0, { activity, error: errors.recordFailure(error) });
-      },
       uncaughtException: leaveUncaught,
       unhandledRejection: leaveUncaught,
       beforeEnd(code) {

@@ -7,15 +7,6 @@ import { dataProperty, getSymbolProperty, isObject } from '../../base/properties
 import type { Activity } from '../../recording/activity.ts';
 import type { ServedExchange } from '../../resources/httpMessages.ts';
 
-/** What a library of remote calls says about a request that it serves. */
-interface RemoteCall {
-  readonly route: string;
-  /** Empty for a success. */
-  code: string;
-  hasFailed: boolean;
-  error: unknown;
-}
-
 export interface OpenRequest {
   /** Of its activity. Its calls are recorded with it, also while it has no record itself. */
   readonly id: number;
@@ -27,7 +18,6 @@ export interface OpenRequest {
   activity: Activity | undefined;
   /** Whether it needs no more checks: it was a trigger, or the start of its response is recorded. */
   isExplained: boolean;
-  call: RemoteCall | undefined;
   /** The request behind it on the same connection. */
   next: OpenRequest | undefined;
 }
@@ -75,23 +65,13 @@ export class Connection extends ReturnsItsArgument {
 
   /** Undefined unless it is the oldest request of its connection. */
   static requestOf(response: unknown): OpenRequest | undefined {
-    const first = Connection.#firstOnSocketOf(dataProperty(response, 'req'));
-    return first?.exchange.response === response ? first : Connection.#onStreamOf(response);
-  }
-
-  /** As {@link requestOf}, for the request that the program has got. */
-  static ofRequest(request: object): OpenRequest | undefined {
-    const first = Connection.#firstOnSocketOf(request);
-    return first?.exchange.request === request ? first : Connection.#onStreamOf(request);
-  }
-
-  static #firstOnSocketOf(request: unknown): OpenRequest | undefined {
-    const socket = dataProperty(request, 'socket');
+    const socket = dataProperty(dataProperty(response, 'req'), 'socket');
     const handle = typeof socket === 'object' && socket !== null ? getSymbolProperty(socket, 'kHandle') : null;
-    return typeof handle === 'object' && handle !== null && #first in handle ? handle.#first : undefined;
+    const first = typeof handle === 'object' && handle !== null && #first in handle ? handle.#first : undefined;
+    return first !== undefined && first.exchange.response === response ? first : Connection.#onStreamOf(response);
   }
 
-  /** `subject`: a stream of HTTP/2, or its request or response in the compatibility API. */
+  /** `subject`: a stream of HTTP/2, or its response in the compatibility API. */
   static #onStreamOf(subject: unknown): OpenRequest | undefined {
     if (!isObject(subject) || isProxy(subject)) return undefined;
     const stream = getSymbolProperty(subject, 'stream') ?? subject;

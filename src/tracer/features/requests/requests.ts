@@ -8,7 +8,6 @@ import type { Recorder } from '../../recording/recorder.ts';
 import type { ServedExchange } from '../../resources/httpMessages.ts';
 import type { StreamExchange } from '../../resources/streamExchange.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
-import { topicOf } from '../../sources/topics.ts';
 import { claim } from '../../tasks/currentActivity.ts';
 import { ChunkTimes } from './chunkTimes.ts';
 import { Connection, type OpenRequest } from './connection.ts';
@@ -162,7 +161,7 @@ class Requests {
     const activity = this.#served.keepsAtStart(startNs) ? this.#startNow(request) : undefined;
     const id = activity?.id ?? ++recorder.lastActivity;
     claim(recorder, id, activity !== undefined);
-    Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, call: undefined, next: undefined });
+    Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
     return id;
   }
 
@@ -189,7 +188,7 @@ class Requests {
 
   #end(open: OpenRequest, isSent: boolean): void {
     const recorder = this.#recorder;
-    const hasFailed = isFailure(open);
+    const hasFailed = open.exchange.response.statusCode >= 500;
     const durationNs = recorder.now() - open.startNs;
     const isKept = this.#served.keepsAtEnd(durationNs, hasFailed, open.activity !== undefined);
     if (!isKept && isSent) this.#served.omitted.add(hasFailed);
@@ -197,9 +196,7 @@ class Requests {
     this.#recordChunks(open);
     const name = this.#nameOf(open);
     const handler = this.#tracer.registry.of(open.exchange.response)?.handler ?? 0;
-    const activity = open.activity ?? this.#startLate(open, name);
-    if (open.call?.hasFailed) topicOf('requestFailing').publish(open.id, open.call.error);
-    recorder.endActivity(activity, resultOf(open, name, isSent, handler));
+    recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent, handler));
     if (isNotable(durationNs, hasFailed)) this.#recordPath(open);
     this.#served.reportEnd(durationNs, name);
   }
@@ -208,9 +205,9 @@ class Requests {
     this.#recorder.observe('requestPath', 0, { requestNs: startNs, route: `${request.method} ${urlPathOf(url)}` }, true);
   }
 
-  #nameOf({ exchange: { request, response, server }, url, call }: OpenRequest): string {
+  #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {
     const path = urlPathOf(url);
-    const route = call?.route ?? this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
+    const route = this.#routes.find(request, path, server) ?? (response.statusCode === 404 ? '(not found)' : undefined);
     return route === undefined ? this.#pathName(request.method!, normalizePath(path)) : this.#routeName(request.method!, route);
   }
 }
@@ -223,14 +220,8 @@ function isWritten({ exchange: { response } }: OpenRequest, handle: { readonly w
   return dataProperty(response, 'finished') === true && dataProperty(response, 'outputSize') === 0 && handle.writeQueueSize === 0;
 }
 
-function isFailure({ exchange, call }: OpenRequest): boolean {
-  return exchange.response.statusCode >= 500 || call?.hasFailed === true;
-}
-
-function resultOf(open: OpenRequest, name: string, isSent: boolean, site: number): ActivityResult {
-  const { request, response } = open.exchange;
+function resultOf({ request, response: { statusCode } }: ServedExchange, name: string, isSent: boolean, site: number): ActivityResult {
   const traceId = traceIdOf(request);
   if (!isSent) return { name, outcome: 'unfinished', site, traceId };
-  const outcome = isFailure(open) ? 'failed' : 'succeeded';
-  return { name, outcome, status: statusOf(response.statusCode), detail: open.call?.code ?? '', site, traceId };
+  return { name, outcome: statusCode < 500 ? 'succeeded' : 'failed', status: statusOf(statusCode), site, traceId };
 }

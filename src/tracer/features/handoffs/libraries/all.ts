@@ -4,7 +4,6 @@ import type { Library } from '../library.ts';
 import { amqplib } from './amqplib.ts';
 import { bull } from './bull.ts';
 import { bullmq } from './bullmq.ts';
-import { connect } from './connect.ts';
 import { graphileWorker } from './graphileWorker.ts';
 import { grpc } from './grpc.ts';
 import { hocuspocus } from './hocuspocus.ts';
@@ -23,7 +22,6 @@ export const libraries: readonly Library[] = [
   amqplib,
   bull,
   bullmq,
-  connect,
   graphileWorker,
   grpc,
   hocuspocus,
