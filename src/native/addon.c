@@ -28,5 +28,6 @@ NAPI_MODULE_INIT() {
   export_function(env, exports, "startWatchdog", start_watchdog);
   export_function(env, exports, "wakeWatchdog", wake_watchdog);
   export_function(env, exports, "takeSamples", take_samples);
+  export_function(env, exports, "takeTickSamples", take_tick_samples);
   return exports;
 }

@@ -38,3 +38,4 @@ napi_value watch_stops(napi_env env, napi_callback_info info);
 napi_value start_watchdog(napi_env env, napi_callback_info info);
 napi_value wake_watchdog(napi_env env, napi_callback_info info);
 napi_value take_samples(napi_env env, napi_callback_info info);
+napi_value take_tick_samples(napi_env env, napi_callback_info info);

@@ -1,4 +1,4 @@
-// A thread that samples the stack of the main thread while its event loop is blocked.
+// A thread that samples the stack of the main thread: while its event loop is blocked, and at each tick in which it is busy.
 //
 // The state is static, because a requested interrupt can't be withdrawn.
 
@@ -15,6 +15,8 @@
 /** The interval between samples grows to this part of the stall's duration: an hour has about 170 samples. */
 #define BACKOFF 16
 #define MAX_SAMPLE_LENGTH 4096
+/** A thread that answers later was waiting at the tick, and its stack would show the start of its next callback. */
+#define MAX_DELAY_NS 100000ULL
 
 static uv_mutex_t lock;
 static uv_cond_t woken;
@@ -31,7 +33,9 @@ static struct {
   uint64_t origin_ns, progress_ns, sampled_ns;
   /** The value of `progress_ns` when the pending interrupt was requested. */
   uint64_t requested_ns;
-  bool is_woken, is_requested, has_file;
+  /** When the pending interrupt of a tick was requested; 0 if there is none. */
+  uint64_t tick_ns;
+  bool is_woken, is_requested, has_file, samples_ticks;
 } state;
 
 /** Used only by the main thread. */
@@ -40,6 +44,12 @@ static struct {
   /** `start`: of the latest stall. */
   size_t start, length;
 } samples;
+
+/** Used only by the main thread. */
+static struct {
+  char text[8 * MAX_SAMPLE_LENGTH];
+  size_t length;
+} ticks;
 
 static void remove_file(const char *path) {
   uv_fs_t request;
@@ -85,20 +95,25 @@ static void save_samples(void) {
   else remove_file(part);
 }
 
+/** Writes one line of at most `MAX_SAMPLE_LENGTH` bytes, and returns its length. */
+static size_t write_sample(char *line, uint64_t from_ns, uint64_t to_ns) {
+  unsigned long long from = from_ns - state.origin_ns, to = to_ns - state.origin_ns;
+  size_t length = (size_t)snprintf(line, MAX_SAMPLE_LENGTH, "%llu\t%llu", from, to);
+  length += describe_stack(state.env, state.isolate, state.tracer_folder, state.included, line + length, MAX_SAMPLE_LENGTH - length);
+  line[length] = '\n';
+  return length + 1;
+}
+
 static void add_sample(void) {
   if (state.sampled_ns == state.progress_ns) {
     // Earlier samples stay until they are taken: on a busy machine, the thread can stall again before it has reported a stall.
     if (samples.length > sizeof samples.text / 2) samples.length = 0;
     samples.start = samples.length;
   }
-  unsigned long long from_ns = state.sampled_ns - state.origin_ns;
+  uint64_t from_ns = state.sampled_ns;
   state.sampled_ns = uv_hrtime();
   if (samples.length + MAX_SAMPLE_LENGTH > sizeof samples.text) return;
-  char *line = samples.text + samples.length;
-  size_t length = (size_t)snprintf(line, MAX_SAMPLE_LENGTH, "%llu\t%llu", from_ns, (unsigned long long)(state.sampled_ns - state.origin_ns));
-  length += describe_stack(state.env, state.isolate, state.tracer_folder, state.included, line + length, MAX_SAMPLE_LENGTH - length);
-  line[length] = '\n';
-  samples.length += length + 1;
+  samples.length += write_sample(samples.text + samples.length, from_ns, state.sampled_ns);
   if (state.sampled_ns - state.progress_ns >= LONG_NS) save_samples();
 }
 
@@ -119,6 +134,25 @@ static void request_sample(bool is_main_script) {
   v8.request_interrupt(state.isolate, on_interrupt, NULL);
 }
 
+static void on_tick_interrupt(void *isolate, void *data) {
+  (void)data;
+  uv_mutex_lock(&lock);
+  uint64_t now_ns = uv_hrtime();
+  bool has_room = ticks.length + MAX_SAMPLE_LENGTH <= sizeof ticks.text;
+  if (state.isolate == isolate && now_ns - state.tick_ns <= MAX_DELAY_NS && has_room)
+    ticks.length += write_sample(ticks.text + ticks.length, now_ns, now_ns);
+  state.tick_ns = 0;
+  uv_mutex_unlock(&lock);
+}
+
+/** A long stall has samples of its own. */
+static void request_tick_sample(void) {
+  uint64_t now_ns = uv_hrtime();
+  if (!state.samples_ticks || state.tick_ns != 0 || now_ns - state.progress_ns >= LONG_NS) return;
+  state.tick_ns = now_ns;
+  v8.request_interrupt(state.isolate, on_tick_interrupt, NULL);
+}
+
 /** The event loop is blocked if it has neither waited nor started an iteration since the last tick. A stop of the process does not count. */
 static void watch(void *data) {
   (void)data;
@@ -134,6 +168,7 @@ static void watch(void *data) {
     bool was_stopped = continued_ns() > state.progress_ns;
     if (waited_ns == 0 && metrics.loop_count == iterations && !was_stopped) request_sample(iterations == 0);
     else note_progress();
+    if (waited_ns < PARK_NS) request_tick_sample();
     if (waited_ns >= PARK_NS && !state.is_woken) {
       uv_cond_wait(&woken, &lock);
       if (state.isolate == NULL) break;
@@ -207,4 +242,18 @@ napi_value take_samples(napi_env env, napi_callback_info info) {
   size_t length = samples.length;
   samples.start = samples.length = 0;
   return napi_create_string_utf8(env, samples.text, length, &text) == napi_ok ? text : NULL;
+}
+
+/** takeTickSamples(): string. The samples of ticks since the last call. The first call starts them. */
+napi_value take_tick_samples(napi_env env, napi_callback_info info) {
+  (void)info;
+  if (has_lock && !state.samples_ticks) {
+    uv_mutex_lock(&lock);
+    state.samples_ticks = true;
+    uv_mutex_unlock(&lock);
+  }
+  napi_value text;
+  size_t length = ticks.length;
+  ticks.length = 0;
+  return napi_create_string_utf8(env, ticks.text, length, &text) == napi_ok ? text : NULL;
 }

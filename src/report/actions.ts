@@ -1,7 +1,7 @@
 // The words for each kind of part of time, and for the steps of a program's top level.
 
 import { threadName } from '../analysis/threadNames.ts';
-import { type PartKind, type PartLabel, type PartState, partStates } from '../analysis/workload/partLabels.ts';
+import { isUnknownCode, type PartKind, type PartLabel, type PartState, partStates } from '../analysis/workload/partLabels.ts';
 import type { TimePart } from '../analysis/workload/timeParts.ts';
 import { entryOf } from '../model/entryOf.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
@@ -152,12 +152,19 @@ export function actionOfPart(trace: Trace, part: TimePart): Action {
   // An anonymous callback is named after its thread, which would be untrue for the sum of several threads.
   const name = part.hasManyThreads && part.location !== null ? part.name || baseName(part.location.file) : part.name;
   const detail = part.hasOtherDetails ? t('{0} and others', part.detail) : part.detail;
-  return actionOfLabel(trace, { ...part, name, detail }, part.longest.thread);
+  return actionOfLabel(trace, { ...part, name, detail }, part.longest.thread, part.packages);
 }
 
-const codeKinds: ReadonlySet<PartKind> = new Set(['run', 'package', 'blocked']);
+/** `packages`: those that samples have found in the label's time. */
+export function actionOfLabel(trace: Trace, label: PartLabel, thread: ThreadIndex, packages: readonly string[] = []): Action {
+  const { kind, name, location, detail, reason } = label;
+  const actionOf = createActions();
+  if (!isUnknownCode(label))
+    return actionOf(kind, name || threadName(trace, thread), location, reason === undefined ? detail : translateText(reason));
+  return kind === 'package' ? actionOf('run', nameOfCode([detail]), null) : actionOf(kind, nameOfCode(packages), null, detail);
+}
 
-export function actionOfLabel(trace: Trace, { kind, name, location, detail, reason }: PartLabel, thread: ThreadIndex): Action {
-  const unnamed = location === null && codeKinds.has(kind) ? t('code at an unknown line') : threadName(trace, thread);
-  return createActions()(kind, name || unnamed, location, reason === undefined ? detail : translateText(reason));
+function nameOfCode(packages: readonly string[]): string {
+  if (packages.length === 0) return t('code at an unknown line');
+  return packages.length === 1 ? t('the package {0}', packages[0]) : t('packages such as {0} and {1}', ...packages);
 }

@@ -60,7 +60,7 @@ it('unfolds a request by keyboard, and tells a screen reader its state', async (
   const { page, lane } = await openServer();
   expect(await lane(50).getAttribute('aria-expanded')).toBe('false');
   await lane(50).press('ArrowRight');
-  const equal = page.getByRole('treeitem', { name: /^itemsOf ×3/ });
+  const equal = page.getByRole('treeitem', { name: /^3 × itemsOf/ });
   expect([await equal.getAttribute('aria-level'), await lane(50).getAttribute('aria-expanded')]).toEqual(['3', 'true']);
   await page.keyboard.press('ArrowDown');
   expect(await page.locator('.labels .row:focus').textContent()).toMatch(/^handle/);

@@ -108,6 +108,13 @@ function idOf({ kind, name, location, detail = '', isSampled }: NewLabel): strin
   return `${sharedKind} ${name} ${thread} ${location.file}:${location.line}`;
 }
 
+const codeKinds: ReadonlySet<PartKind> = new Set(['run', 'package', 'blocked']);
+
+/** Whether a label is that of code which no function of the user is known to have started. */
+export function isUnknownCode({ kind, name, location }: PartLabel): boolean {
+  return codeKinds.has(kind) && name === '' && location === null;
+}
+
 /** Startup is the same in each run, and recording makes it longer. */
 export function isStartup({ kind }: Pick<PartLabel, 'kind'>): boolean {
   return partStates[kind] !== 'running' && partStates[kind] !== 'waiting';

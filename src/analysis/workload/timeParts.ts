@@ -12,8 +12,9 @@ import { threadOfSlice } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
 import { blockingCallsOf } from '../stalls/blockingCalls.ts';
+import { countPackages, mainPackagesOf, type PackageCounts } from '../time/sampledPackages.ts';
 import { labelTime, minDetailedNs } from './labelTime.ts';
-import type { PartLabel } from './partLabels.ts';
+import { isUnknownCode, type PartLabel } from './partLabels.ts';
 
 /** Where a time is on the timeline. */
 export interface Occurrence extends TimeRange {
@@ -29,6 +30,8 @@ export interface TimePart extends PartLabel, Timed {
   readonly hasOtherDetails?: true;
   /** Set if the time is that of several threads. */
   readonly hasManyThreads?: true;
+  /** For code without a name or a line: see {@link mainPackagesOf}. */
+  readonly packages?: readonly string[];
 }
 
 export interface Sum {
@@ -37,6 +40,8 @@ export interface Sum {
   offCpu: OffCpu;
   longest: Occurrence;
   hasManyThreads: boolean;
+  /** Only for code without a name or a line. */
+  readonly samples: PackageCounts | undefined;
 }
 
 const minOtherShare = 0.1;
@@ -63,7 +68,13 @@ export class TimeParts {
 
   /** `ns`: how much the occurrence counts. `offCpu`: its part of `ns` that was not on a CPU. */
   add(label: PartLabel, occurrence: Occurrence, ns: Nanoseconds = lengthOf(occurrence), offCpu?: OffCpu): Sum {
-    const sum = entryOf(this.#sums, label, () => ({ label, ns: 0, offCpu: {}, longest: occurrence, hasManyThreads: false }));
+    const sum = this.#addTime(label, occurrence, ns, offCpu);
+    if (sum.samples !== undefined) countPackages(this.#trace, occurrence, sum.samples);
+    return sum;
+  }
+
+  #addTime(label: PartLabel, occurrence: Occurrence, ns: Nanoseconds, offCpu?: OffCpu): Sum {
+    const sum = entryOf(this.#sums, label, () => emptySum(label, occurrence));
     sum.ns += ns;
     sum.hasManyThreads ||= occurrence.thread !== sum.longest.thread;
     if (lengthOf(occurrence) > lengthOf(sum.longest)) sum.longest = occurrence;
@@ -89,6 +100,7 @@ export class TimeParts {
     // Most stretches are short, and need no object.
     if (known?.longest.thread === thread && ns <= lengthOf(known.longest)) {
       known.ns += ns * times;
+      if (known.samples !== undefined) countPackages(trace, { thread, fromNs, toNs }, known.samples);
       return;
     }
 
@@ -105,8 +117,11 @@ export class TimeParts {
 
   /** Adds all times of other sums. */
   addAll(other: TimeParts): void {
-    for (const { label, longest, ns, offCpu, hasManyThreads } of other.#sums.values())
-      this.add(label, longest, ns, offCpu).hasManyThreads ||= hasManyThreads;
+    for (const { label, longest, ns, offCpu, hasManyThreads, samples = [] } of other.#sums.values()) {
+      const sum = this.#addTime(label, longest, ns, offCpu);
+      sum.hasManyThreads ||= hasManyThreads;
+      for (const [name, count] of samples) sum.samples?.set(name, (sum.samples.get(name) ?? 0) + count);
+    }
   }
 
   /** The largest first. */
@@ -117,17 +132,23 @@ export class TimeParts {
   }
 }
 
+function emptySum(label: PartLabel, longest: Occurrence): Sum {
+  return { label, ns: 0, offCpu: {}, longest, hasManyThreads: false, samples: isUnknownCode(label) ? new Map() : undefined };
+}
+
 function joinSums(sums: readonly Sum[]): TimePart {
   const main = sums.reduce((most, sum) => (sum.ns > most.ns ? sum : most));
   const time = sumOfTimes(sums.map(({ ns, offCpu }) => ({ ...offCpu, ns })));
   const otherNs = sums.reduce((total, { label, ns }) => total + (label.detail === main.label.detail ? 0 : ns), 0);
   const hasManyThreads = sums.some((sum) => sum.hasManyThreads || sum.longest.thread !== main.longest.thread);
+  const packages = mainPackagesOf(main.samples ?? new Map());
   return {
     ...main.label,
     ...time,
     longest: main.longest,
     ...(otherNs >= time.ns * minOtherShare && { hasOtherDetails: true }),
     ...(hasManyThreads && { hasManyThreads }),
+    ...(packages.length > 0 && { packages }),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
+import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { outputOfActivity, partsOfFlow, placeOfActivity, sendsBefore } from '../../analysis/flows/flowTree.ts';
@@ -27,6 +28,7 @@ import {
 } from '../../report/flowParts.ts';
 import { describeCutOff, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
+import { describeRepeats, nameOfRepeats, titleOfRepeats } from '../../report/repeats.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
 import { cutEnd, printable, widthOf } from '../terminal/printable.ts';
 import type { TextStyle } from '../terminal/style.ts';
@@ -59,19 +61,18 @@ export function flowList(trace: Trace, flows: readonly SpanIndex[], style: TextS
 export function flowTree(trace: Trace, span: SpanIndex, style: TextStyle, match = '', maxParts: number = Infinity): readonly string[] {
   const parts = partsOfFlow(trace, span);
   const contains = createMatcher(match);
-  const prefixes = prefixesOf(parts);
+  const groups = withRepeatsJoined(trace, parts);
+  const prefixes = prefixesOf(groups.map(([first]) => first!));
   const before = sendsBefore(trace, span).map((send) => sendCells(trace, send, 'recorded', style));
-  const rows = parts.slice(0, maxParts).map((part, at): Cells => {
-    const { item, basis } = part;
-    const [title, ...rest] =
-      item.kind === 'send' ? sendCells(trace, sendsOf(trace)[item.index]!, basis, style) : activityCells(trace, part, style, contains);
+  const rows = groups.slice(0, maxParts).map((group, at): Cells => {
+    const [title, ...rest] = cellsOfGroup(trace, group, style, contains);
     const below = at === 0 ? '└ ' : '  ';
     return [`${before.length === 0 ? '' : below}${prefixes[at]}${title}`, ...rest];
   });
   const summary = sentencesOnFlow(trace, parts).join(' ');
   return [
     ...alignedLines([...before, ...rows], style),
-    ...moreLines(parts.length - maxParts, style),
+    ...moreLines(groups.length - maxParts, style),
     ...(summary === '' ? [] : ['', ...wrap(printable(summary), style.width)]),
   ];
 }
@@ -99,6 +100,38 @@ function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
     formatDuration(durationOfFlow(trace, span)),
     joinRemarks(remarks),
   ];
+}
+
+/** Commands and outgoing calls share a line if they have the same parent, name, result and place, and nothing is below them. */
+function withRepeatsJoined(trace: Trace, parts: readonly FlowPart[]): readonly (readonly FlowPart[])[] {
+  const positions = new Map<FlowPart | null, number>(parts.map((part, at) => [part, at]));
+  return groupRepeats(parts, (part, at) => {
+    const { item, parent, basis } = part;
+    const isPlainCall = item.kind === 'span' && parts[at + 1]?.parent !== part && isCommandOrCall(trace, item.index);
+    if (!isPlainCall) return String(at);
+    const { lane, detail } = trace.spans;
+    return JSON.stringify([
+      positions.get(parent),
+      lane[item.index],
+      resultOf(trace, item.index),
+      detail[item.index],
+      basis,
+      placeOfActivity(trace, item.index),
+    ]);
+  });
+}
+
+function cellsOfGroup(trace: Trace, group: readonly FlowPart[], style: TextStyle, contains: (line: string) => boolean): Cells {
+  const first = group[0]!;
+  if (first.item.kind === 'send') return sendCells(trace, sendsOf(trace)[first.item.index]!, first.basis, style);
+  const cells = activityCells(trace, first, style, contains);
+  if (group.length === 1) return cells;
+
+  const [, where, result, , remarks] = cells;
+  const spans = group.map(({ item }) => item.index);
+  const time = timeOfRepeats(trace, spans);
+  const title = titleOfRepeats(spans.length, nameOfRepeats(trace, first.item.index));
+  return [title, where, result, formatDuration(time.ns), joinRemarks([describeRepeats(time), remarks])];
 }
 
 function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains: (line: string) => boolean): Cells {

@@ -20,6 +20,7 @@ interface Watchdog {
   startWatchdog(file: string, tracerFolder: string, origin: bigint, included: string): void;
   wakeWatchdog(): void;
   takeSamples(): string;
+  takeTickSamples(): string;
 }
 
 /** See `src/native/turns.c` and `ticks.c`. */

@@ -16,6 +16,7 @@ const functions: readonly (keyof Addon)[] = [
   'startWatchdog',
   'wakeWatchdog',
   'takeSamples',
+  'takeTickSamples',
 ];
 /** The codes of the errors that the addon throws if the system refuses a call. */
 const systemErrors: readonly unknown[] = ['open', 'reserve', 'map'];

@@ -39,6 +39,7 @@ import {
 } from '../../report/flowParts.ts';
 import { describeCutOff, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
+import { titleOfRepeats } from '../../report/repeats.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { captionOf } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
@@ -126,7 +127,7 @@ export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], dept
     kind: 'send',
     key: sendKey(branches[0].item.index),
     sender: longest.fact.task,
-    label: `${titleOfSend(longest)}${sends.length === 1 ? '' : ` ×${formatCount(sends.length)}`}`,
+    label: titleOfRepeats(sends.length, titleOfSend(longest)),
     level: levelInFlow(depth),
     where: longest.fact.library,
     result: { text: '', isFailure: false, isRefusal: false },

@@ -1,13 +1,16 @@
-// Turns the work of a request or test into rows. Equal calls in a row share one, and so does what they have called.
+// Turns the work of a request or test into rows. Equal calls in a row share one, and so does what they have called. Equal commands and
+// outgoing calls of one caller share a row even if others are between them.
 //
 //     listOrders #1            listOrders #1
-//     itemsOf #1               itemsOf ×3
-//       SELECT items    →        SELECT items ×3
+//     itemsOf #1               3 × itemsOf
+//       SELECT items    →        3 × SELECT items
 //     itemsOf #2               exchangeRate #1
 //       SELECT items
 //     …
 
+import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
 import { causesOfActivity, sendsOf } from '../../analysis/attribution/handoffs.ts';
+import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
 import type { Branch } from '../../analysis/attribution/waterfall.ts';
 import { whyNoHandler } from '../../analysis/flows/openParts.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
@@ -15,10 +18,11 @@ import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow } from '../../layout/rows/ownRows.ts';
 import { repeatKey } from '../../layout/rows/rowKey.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { Column } from '../../model/trace/indexes.ts';
-import { functionOfHandler, titleOfSend } from '../../report/flowParts.ts';
+import type { Column, SpanIndex } from '../../model/trace/indexes.ts';
+import { functionOfHandler, titleOfSend, whereOf } from '../../report/flowParts.ts';
+import { describeRepeats, nameOfRepeats, titleOfRepeats } from '../../report/repeats.ts';
 import { displayName } from '../../text/displayName.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
+import { formatDuration } from '../../text/format.ts';
 import { streamCaption } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
 import { timeOf } from '../locate.ts';
@@ -32,9 +36,6 @@ type Work = Branch & { readonly item: RowItem };
 interface Node extends Branch {
   readonly children: Node[];
 }
-
-/** Two calls take no more room than their fold would save. */
-const minRepeats = 3;
 
 /**
  * `work` is in preorder. `toggled`: as in the row options, where the key of a fold shows its calls one by one. `count` includes the rows
@@ -120,15 +121,18 @@ function treesOf(work: readonly Branch[]): readonly Node[] {
 }
 
 function runsOf(index: TraceIndex, siblings: readonly Node[], depth: number): Equal[] {
-  const runs: Node[][] = [];
-  for (const node of siblings) {
-    const run = runs.at(-1);
-    if (run !== undefined && kindOf(index, run[0]) === kindOf(index, node)) run.push(node);
-    else runs.push([node]);
-  }
-  return runs.flatMap((nodes) =>
-    nodes.length < minRepeats ? nodes.map((node) => alone(node, depth)) : [{ nodes, canUnfold: true, depth }],
-  );
+  const kinds = siblings.map((node) => kindOf(index, node));
+  let run = 0;
+  const groups = groupRepeats(siblings, (node, at) => {
+    if (kinds[at] !== kinds[at - 1]) run++;
+    return isPlainCall(index, node) ? kinds[at] : `${run} ${kinds[at]}`;
+  });
+  return groups.map((nodes) => ({ nodes, canUnfold: nodes.length > 1, depth }));
+}
+
+/** A command, or an outgoing call whose server is not traced. */
+function isPlainCall({ trace }: TraceIndex, { item, children }: Node): boolean {
+  return item.kind === 'span' && children.length === 0 && isCommandOrCall(trace, item.index);
 }
 
 /** A call that has failed, or still waits, does not hide among others that have not. Each attempt of a job has its own row. */
@@ -150,19 +154,34 @@ export function rowOfWork(index: TraceIndex, work: Work): ItemRow {
   return { ...itemRow(index, item, depth, withBasis(work, duration)), ...(caption && { caption }) };
 }
 
-/** Its time is that from the first start to the last end. A click selects the longest. */
+/** A click selects the longest. */
 function sharedRow(index: TraceIndex, nodes: readonly Work[], depth: number): ItemRow {
-  const { lanes, tasks, spans } = index.trace;
+  const { trace } = index;
   const [first] = nodes;
   const longest = nodes.reduce((most, node) => (lengthOf(index, node) > lengthOf(index, most) ? node : most));
-  const endNs = nodes.reduce((latest, { item }) => Math.max(latest, timeOf(index, item)[1]), 0);
-  const ns = unheldTime(index.trace, threadOfItem(index, first.item), timeOf(index, first.item)[0], endNs);
-  const name = lanes[first.item.kind === 'task' ? tasks.lane[first.item.index] : spans.lane[first.item.index]].name;
+  const sharedBy = nodes.map(({ item }) => item);
+  if (first.item.kind === 'task' || !isCommandOrCall(trace, first.item.index)) {
+    const { name } = trace.lanes[first.item.kind === 'task' ? trace.tasks.lane[first.item.index] : trace.spans.lane[first.item.index]];
+    const row = itemRow(index, longest.item, depth, withBasis(first, formatDuration(extentOf(index, nodes))));
+    return { ...row, label: titleOfRepeats(nodes.length, displayName(name)), sharedBy };
+  }
+
+  const spans = sharedBy.map((item) => item.index as SpanIndex);
+  const time = timeOfRepeats(trace, spans);
   return {
-    ...itemRow(index, longest.item, depth, withBasis(first, formatDuration(ns))),
-    label: `${displayName(name)} ×${formatCount(nodes.length)}`,
-    sharedBy: nodes.map(({ item }) => item),
+    ...itemRow(index, longest.item, depth, withBasis(first, formatDuration(time.ns))),
+    label: titleOfRepeats(spans.length, nameOfRepeats(trace, spans[0])),
+    ...(commandOfSpan(trace).has(spans[0]) && { where: whereOf(trace, spans[0]) }),
+    caption: { text: describeRepeats(time), bar: { fromNs: time.fromNs, toNs: time.toNs } },
+    sharedBy,
   };
+}
+
+/** From the first start to the last end. */
+function extentOf(index: TraceIndex, nodes: readonly Work[]): number {
+  const [{ item }] = nodes;
+  const endNs = nodes.reduce((latest, node) => Math.max(latest, timeOf(index, node.item)[1]), 0);
+  return unheldTime(index.trace, threadOfItem(index, item), timeOf(index, item)[0], endNs);
 }
 
 function lengthOf(index: TraceIndex, { item }: Work): number {

@@ -56,7 +56,7 @@ it('a request has a lane with its status, its duration and its largest part, whi
 it('a lane unfolds into its calls, of which equal ones in a row share a lane that unfolds too', () => {
   const toggled = [layoutOf(orders).rows[1].key];
   const unfolded = layoutOf(orders, { toggled });
-  expect(linesOf(unfolded).slice(2)).toEqual([' handle #2 | 925 ms', '  itemsOf ×12 | 24.0 ms', '  rate | 900 ms']);
+  expect(linesOf(unfolded).slice(2)).toEqual([' handle #2 | 925 ms', '  12 × itemsOf | 24.0 ms', '  rate | 900 ms']);
   const { rows } = layoutOf(orders, { toggled: [...toggled, unfolded.rows[3].key] });
   expect(rows.filter(({ label }) => label.startsWith('itemsOf #'))).toHaveLength(12);
 });

@@ -3,18 +3,18 @@
 import { servedCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
-import type { AnyService } from '../../../model/kinds/serviceKinds.ts';
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
-import { type Command, isSynchronous } from '../../../model/trace/commands.ts';
-import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
-import { waitAt, waitsOf } from '../../../model/trace/taskHistory.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { Command } from '../../../model/trace/commands.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
-import { endedAt, nameOf, sentAt } from '../../attribution/commandFacts.ts';
+import { commandsOf, nameOf, sentAt } from '../../attribution/commandFacts.ts';
 import { ownerOf } from '../../attribution/owners.ts';
 import { type Evidence, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
 import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
+import { howToCombine, isCombinable, readsPages, waitsForCommand } from './queries.ts';
 import { thresholds } from './thresholds.ts';
 
 interface AwaitedQuery {
@@ -22,8 +22,6 @@ interface AwaitedQuery {
   readonly wait: WaitIndex;
   readonly command: Command;
 }
-
-const maxCallers = 6;
 
 /** For each line, the longest series. O(commands × callers). */
 export function findRepeatedQueries(trace: Trace): readonly Found[] {
@@ -46,17 +44,9 @@ export function findRepeatedQueries(trace: Trace): readonly Found[] {
 
 /** The commands that each function has waited for, directly or in the functions that it has called. */
 function stepsByTask(trace: Trace): ReadonlyMap<TaskIndex, readonly AwaitedQuery[]> {
-  const { tasks, waits } = trace;
   const steps = new Map<TaskIndex, AwaitedQuery[]>();
-  for (const [command, call] of callsOf(trace).byCommand) {
-    if (!command.isAnswered || isSynchronous(command) || (command.role !== 'read' && command.role !== 'write')) continue;
-    for (let { wait } = call, step = 0; wait >= 0 && step < maxCallers; step++) {
-      const task = waits.task[wait];
-      entryOf(steps, task, () => []).push({ wait, command });
-      const outer = tasks.parent[task] < 0 ? -1 : waitAt(trace, tasks.parent[task], endedAt(trace, command));
-      wait = outer >= 0 && waits.awaited[outer] === task ? outer : -1;
-    }
-  }
+  for (const command of commandsOf(trace).filter(isCombinable))
+    for (const wait of waitsForCommand(trace, command)) entryOf(steps, trace.waits.task[wait], () => []).push({ wait, command });
   for (const own of steps.values()) own.sort((a, b) => a.wait - b.wait);
   return steps;
 }
@@ -66,31 +56,24 @@ function isWorthCombining(trace: Trace, task: TaskIndex, steps: readonly Awaited
   const { waits, spans } = trace;
   const [first, last] = [steps[0].wait, steps.at(-1)!.wait];
   const isPerRow = all.some(({ wait, command }) => wait < first && command.rows === steps.length);
-  if (waits.source[first] === 0 || !(isPerRow || isInRequest(trace, task, waits.endNs.at(last)))) return false;
+  if (waits.source[first] === 0 || !(isPerRow || requestOf(trace, steps) >= 0)) return false;
   const inLoop = new Set(all.slice(countBefore(all.length, (at) => all[at].wait < first)).map(({ wait }) => wait));
   const others = waitsOf(trace, task).filter((wait) => wait > first && wait < last && !inLoop.has(wait));
   const pausedNs = others.reduce((sum, wait) => sum + waits.endNs.at(wait) - waits.startNs.at(wait), 0);
-  // Pages have about the same number of rows, and each depends on the one before.
-  const isPaged = !isPerRow && steps.slice(1, -1).every(({ command }) => command.rows > 1 && command.rows === steps[0].command.rows);
+  const isPaged = !isPerRow && readsPages(steps.map(({ command }) => command));
   return (
     !isPaged &&
     pausedNs < (spans.endNs.at(steps.at(-1)!.command.span) - sentAt(trace, steps[0].command)) * (1 - thresholds.minWaitedShare.value)
   );
 }
 
-function isInRequest(trace: Trace, task: TaskIndex, untilNs: number): boolean {
-  const span = ownerOf(trace, task)?.span ?? -1;
-  return servedCodes.has(trace.spans.kind[span]) && trace.spans.endNs.at(span) >= untilNs;
+/** The request or job that has lasted until the end of a loop; −1 if there is none. */
+function requestOf(trace: Trace, steps: readonly AwaitedQuery[]): SpanIndex {
+  const { waits, spans } = trace;
+  const { wait } = steps.at(-1)!;
+  const span = ownerOf(trace, waits.task[wait])?.span ?? -1;
+  return servedCodes.has(spans.kind[span]) && spans.endNs.at(span) >= waits.endNs.at(wait) ? span : -1;
 }
-
-const singleQuery = translatableText('Read all rows with one query, such as a join or a list of ids.');
-const singleReads: Readonly<Record<AnyService, TranslatableText>> = {
-  Postgres: singleQuery,
-  MySQL: singleQuery,
-  SQLite: singleQuery,
-  MongoDB: translatableText('Read all documents with one command, such as a find with $in.'),
-  Redis: translatableText('Read all keys with one command such as MGET, or in one pipeline.'),
-};
 
 function describe(trace: Trace, steps: readonly AwaitedQuery[], alike: readonly (readonly AwaitedQuery[])[]): Found {
   const { waits } = trace;
@@ -99,19 +82,21 @@ function describe(trace: Trace, steps: readonly AwaitedQuery[], alike: readonly 
   const ns = steps.reduce((sum, step) => sum + waits.endNs.at(step.wait) - waits.startNs.at(step.wait), 0);
   const inner = sourceOfCommand(trace, command);
   const sender = capitalizedFunctionName(nameOfTask(trace, callsOf(trace).byCommand.get(command)!.task));
+  const request = requestOf(trace, steps);
+  const values = [capitalizedFunctionName(found.name), nameOf(trace, command), { count: steps.length }, { ns }];
   return {
     ...found,
     severity: 'information',
     count: new Set(alike.map(([first]) => waits.task[first.wait])).size,
-    message: translatableText(
-      '{0} sends {1} {2} times in a row, once in each round of its loop, which takes {3}.',
-      capitalizedFunctionName(found.name),
-      nameOf(trace, command),
-      { count: steps.length },
-      { ns },
-    ),
-    suggestion:
-      command.role === 'read' ? singleReads[command.service] : translatableText('Write all items with one command, or in one batch.'),
+    message:
+      request < 0
+        ? translatableText('{0} sends {1} {2} times in a row, once in each round of its loop, which takes {3}.', ...values)
+        : translatableText(
+            '{0} sends {1} {2} times in a row, once in each round of its loop, which takes {3} of {4}.',
+            ...values,
+            trace.strings[trace.spans.name[request]],
+          ),
+    suggestion: howToCombine(command),
     evidence: steps.map((step) => ({ kind: 'wait', index: step.wait })),
     explains: alike.flat().map((step): Evidence => ({ kind: 'wait', index: step.wait })),
     related:

@@ -10,6 +10,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { timeByState } from '../../account/threadStates.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { findQuerySeries } from './querySeries.ts';
 import { findRepeatedQueries } from './repeatedQueries.ts';
 import { thresholds } from './thresholds.ts';
 
@@ -38,7 +39,7 @@ export const sequentialAwaits: Rule = {
     'A function awaits calls one after another, although none of them uses the result of another: in consecutive statements, or once for each item of a loop (the N+1 problem). The estimate assumes that the calls don’t slow each other down.',
     'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run concurrently.',
     `The rule reports only calls whose results are used, and only if at least ${thresholds.minSavingNs.text} can be saved. A function of the same file counts if it only reads, as with \`fetch\`, \`readFile\` or \`query\`, or only waits for one timer and returns a value from its arguments. It does not count if it also prints, changes something or pauses. A function of another file counts in a loop, if it waited for nothing but reads. A name such as \`getUser\` is taken at its word, and one that suggests a change, such as \`createUser\`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.`,
-    `With a [database](docs/guides/slow.md#databases-and-http-calls), it also reports a loop that sends the same read or write at least ${thresholds.minQueries.text} times, whatever its code looks like and however fast the server is. The loop must be part of a request, or have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.`,
+    `With a [database](docs/guides/slow.md#databases-and-http-calls), it also reports a loop that sends the same read or write at least ${thresholds.minQueries.text} times, whatever its code looks like and however fast the server is. The loop must be part of a request or job, and can then be in a package. Otherwise it must have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.`,
   ].join('\n\n'),
   severity: 'information',
   recursWith: 'call',
@@ -53,7 +54,10 @@ export const sequentialAwaits: Rule = {
       .map((all) => ({ all, typical: all.sort((a, b) => a.savingNs - b.savingNs)[all.length >> 1] }))
       .sort((a, b) => b.typical.savingNs - a.typical.savingNs)
       .map(({ all, typical }) => findingOf(trace, typical, all));
-    return queries.concat(others.filter(({ id }) => !ids.has(id))).filter(({ name }) => !testCallback.test(name));
+    const loops = queries.concat(others.filter(({ id }) => !ids.has(id)));
+    const explained = loops.flatMap(({ explains = [] }) => [...explains]);
+    const reported = new Set(explained.filter(({ kind }) => kind === 'wait').map(({ index }) => index));
+    return [...loops.filter(({ name }) => !testCallback.test(name)), ...findQuerySeries(trace, reported)];
   },
 };
 

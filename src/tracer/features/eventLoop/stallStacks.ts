@@ -1,4 +1,4 @@
-// Records which line ran during a stall of the main thread, from the samples of the addon's watchdog.
+// Records which line ran during a stall of the main thread, and which packages ran between stalls, from the samples of the addon's watchdog.
 
 import { dirname, sep, toNamespacedPath } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -33,9 +33,15 @@ function sampleStalls({ addon: watchdog, contract, recorder, stacks, stallDetect
   const file = toNamespacedPath(join(contract.folder, process.pid + samplesFileSuffix));
   const included = (contract.includedPaths ?? []).map((path) => `${path}\n${pathToFileURL(path).href}\n`).join('');
   watchdog.startWatchdog(file, dirname(contract.preload) + sep, BigInt(contract.origin), included);
+  const recordPackages = (text: string): void =>
+    parseSamples(text).forEach(
+      ({ toNs, packageName }) => void recorder.observe('packageSample', 0, { atNs: toNs, name: packageName }, true),
+    );
   let wokenAtIdleNs = 0;
   stallDetector.listener = {
     onTurn(idleNs) {
+      const ticks = contract.level === 'full' ? watchdog.takeTickSamples() : '';
+      if (ticks !== '') guarded('the event loop', recordPackages, ticks);
       if (idleNs - wokenAtIdleNs < wakeAfterIdleNs) return;
       wokenAtIdleNs = idleNs;
       watchdog.wakeWatchdog();
