@@ -41,6 +41,12 @@ export function ownerAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): Owner
   return tableOf(trace).at(task, atNs) ?? loneTestAt(trace, task, atNs);
 }
 
+/** Like {@link ownerAt}, but −1 unless it is recorded. */
+export function recordedOwnerAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SpanIndex {
+  const owner = task < 0 ? null : tableOf(trace).at(task, atNs);
+  return owner?.basis === 'recorded' ? owner.span : -1;
+}
+
 /** Like {@link ownerAt}, but the work of a server that runs within a test is presumed to be that of the test. −1 if unknown. */
 export function testOfCode(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SpanIndex {
   const owner = ownerAt(trace, task, atNs);
@@ -170,10 +176,11 @@ function decode(link: number): Owner | null {
 }
 
 /** A socket, a port or a server has many callbacks, and each may be for somebody else. */
-function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
+export function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
   const { kind, createEvent } = trace.tasks;
+  if (kind[task] !== taskCode.io) return false;
   const resource = resourceOf(trace, task);
-  return kind[task] === taskCode.io && resource !== 'scope' && (createEvent[task] < 0 || resource === 'server');
+  return resource !== 'scope' && (createEvent[task] < 0 || resource === 'server');
 }
 
 const returnsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'testReturned')));

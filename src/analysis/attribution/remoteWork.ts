@@ -8,7 +8,7 @@ import { isUserSource } from '../../model/userCode.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Owner, ownerOf } from './owners.ts';
 import { remoteOwnerAt } from './remoteOwners.ts';
-import { type StartedSpan, startsOf } from './startedSpans.ts';
+import { groupStarts, type StartedSpan } from './startedSpans.ts';
 
 /** The request or test for which a task was created, on any thread. */
 export function remoteOwnerOf(trace: Trace, task: TaskIndex): Owner | null {
@@ -16,8 +16,8 @@ export function remoteOwnerOf(trace: Trace, task: TaskIndex): Owner | null {
   return owner?.basis === 'recorded' || task < 0 ? owner : (remoteOwnerAt(trace, task, trace.tasks.createdNs.at(task)) ?? owner);
 }
 
-export function ownerOfStart(trace: Trace, { task, owner }: StartedSpan): Owner | null {
-  return owner ?? remoteOwnerOf(trace, task);
+export function ownerOfStart(trace: Trace, { task, owner, isDoubted }: StartedSpan): Owner | null {
+  return owner ?? (isDoubted ? null : remoteOwnerOf(trace, task));
 }
 
 /** The owner of the code that has sent it. Null for HTTP, whose messages belong to the requests and calls of `httpExchanges.ts`. */
@@ -44,6 +44,6 @@ export const workByOwner: (trace: Trace) => WorkByOwner = oncePerTrace((trace) =
   return {
     tasks: sortIntoBuckets(tasks.count, spans.count, (task) => (isListed(task) ? (remoteOwnerOf(trace, task)?.span ?? -1) : -1)),
     messages: sortIntoBuckets(messages.count, spans.count, (message) => ownerOfMessage(trace, message)?.span ?? -1),
-    spans: Map.groupBy(startsOf(trace).values(), (start) => ownerOfStart(trace, start)?.span ?? -1),
+    spans: groupStarts(trace, (start) => ownerOfStart(trace, start)),
   };
 });

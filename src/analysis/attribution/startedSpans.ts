@@ -1,15 +1,24 @@
 // Finds the task that has started each command and outgoing call, and the request or test for which it did.
 
-import { functionCodes } from '../../model/codes.ts';
+import { functionCodes, spanCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
-import type { Command } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
+import { nearestUserCode } from '../blocks/nearestUserCode.ts';
+import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
+import { isAloneUntil, judgeContext, mayBeRelease } from './askers.ts';
+import { askingSlice, batchesOf } from './batches.ts';
 import { callsOf } from './commandCalls.ts';
-import { commandsOf } from './commandFacts.ts';
-import { type Owner, ownerAt, ownerOf } from './owners.ts';
+import { commandsOf, sentAt } from './commandFacts.ts';
+import { isContested } from './handovers.ts';
+import { type Owner, ownerAt, ownerOf, recordedOwnerAt } from './owners.ts';
+import { linksOf } from './sliceLinks.ts';
 
 export interface StartedSpan {
   readonly span: SpanIndex;
@@ -17,30 +26,120 @@ export interface StartedSpan {
   readonly task: TaskIndex;
   /** On its own thread. */
   readonly owner: Owner | null;
+  /** For a batch: the further requests that have waited for it. */
+  readonly sharedWith?: readonly SpanIndex[];
+  /** Set if it has no owner because the evidence disagrees or does not suffice. The owner of its task is then no substitute. */
+  readonly isDoubted?: true;
 }
 
 const outgoingOf = spansByThread('outgoing');
 
-/** By span. O(commands + outgoing calls). */
+/** By span. O(commands + outgoing calls), and O(slices) if their requests overlap. */
 export const startsOf: (trace: Trace) => ReadonlyMap<SpanIndex, StartedSpan> = oncePerTrace((trace) => {
-  const calls = outgoingOf(trace).flatMap((own) => own.map((span) => startedBy(trace, span, trace.spans.task[span], 'recorded')));
+  const calls = outgoingOf(trace).flatMap((own) => own.map((span) => startOfCall(trace, span)));
   return new Map([...commandsOf(trace).map((command) => startOfCommand(trace, command)), ...calls].map((each) => [each.span, each]));
 });
 
-/** By the span of their owner. */
+/** By the span of their owner. A batch is listed for each of its requests, with that one as its owner. */
 export const startedSpansOf: (trace: Trace) => ReadonlyMap<SpanIndex, readonly StartedSpan[]> = oncePerTrace((trace) =>
-  Map.groupBy(startsOf(trace).values(), ({ owner }) => owner?.span ?? -1),
+  groupStarts(trace, ({ owner }) => owner),
 );
+
+export function groupStarts(trace: Trace, ownerOfStart: (start: StartedSpan) => Owner | null): ReadonlyMap<SpanIndex, StartedSpan[]> {
+  const groups = new Map<SpanIndex, StartedSpan[]>();
+  for (const start of startsOf(trace).values()) {
+    entryOf(groups, ownerOfStart(start)?.span ?? -1, () => []).push(start);
+    for (const span of start.sharedWith ?? [])
+      entryOf(groups, span, () => []).push({ span: start.span, task: -1, owner: { span, basis: 'presumed' } });
+  }
+  return groups;
+}
 
 function startedBy(trace: Trace, span: SpanIndex, task: TaskIndex, basis: Basis): StartedSpan {
   const owner = functionCodes.has(trace.tasks.kind[task]) ? ownerOf(trace, task) : ownerAt(trace, task, trace.spans.startNs.at(span));
   return { span, task, owner: owner && (basis === 'recorded' ? owner : { ...owner, basis }) };
 }
 
+function startOfCall(trace: Trace, span: SpanIndex): StartedSpan {
+  const atNs = trace.spans.startNs.at(span);
+  const start = startedBy(trace, span, trace.spans.task[span], 'recorded');
+  if (!canCheck(trace, start, atNs)) return start;
+  return check(trace, start, atNs, nearestUserCode(trace, start.task, atNs).location !== null);
+}
+
 function startOfCommand(trace: Trace, command: Command): StartedSpan {
+  const { span, asker, writtenIn } = command;
+  const sentNs = sentAt(trace, command);
   const call = callsOf(trace).byCommand.get(command);
-  if (call !== undefined) return startedBy(trace, command.span, call.task, call.basis);
-  const task = command.writer?.task ?? -1;
-  const owner = command.writtenFor >= 0 ? command.writtenFor : (ownerOf(trace, task)?.span ?? -1);
-  return { span: command.span, task, owner: owner < 0 ? null : { span: owner, basis: 'presumed' } };
+  if (call !== undefined) {
+    const start = startedBy(trace, span, call.task, call.basis);
+    return asker !== null && canCheck(trace, start, sentNs) ? check(trace, start, asker.atNs, call.wait >= 0 || isOwnCall(command)) : start;
+  }
+  if (asker === null || isWatched(trace, span)) return startByWriter(trace, command);
+
+  const owner = ownerAt(trace, asker.task, asker.atNs);
+  const isKnown = owner?.basis === 'recorded' || trace.spans.kind[owner?.span ?? -1] === spanCode.test;
+  const start: StartedSpan = { span, task: -1, owner: isKnown ? { span: owner!.span, basis: weaker(owner!.basis, asker.basis) } : null };
+  const isWriter = isKnown && recordedOwnerAt(trace, writtenIn, sentNs) === owner!.span;
+  if (!isWriter && hasActivities(trace, span) && mayBeRelease(trace, command)) return doubted(start);
+  return canCheck(trace, start, sentNs) ? check(trace, start, asker.atNs, false) : start;
+}
+
+/** Whether the user's code has created the promise itself, or by a synchronous call of a library. */
+function isOwnCall({ asker, answered }: Command): boolean {
+  return asker?.task === answered?.task;
+}
+
+/** Without a promise, only the context of the write is known. A pool also writes the commands of other requests there. */
+function startByWriter(trace: Trace, command: Command): StartedSpan {
+  const { span, writer, writtenFor, writtenIn } = command;
+  const sentNs = sentAt(trace, command);
+  const task = writer?.task ?? -1;
+  const ofCall = writtenFor >= 0 ? writtenFor : (ownerOf(trace, task)?.span ?? -1);
+  if (ofCall >= 0) return { span, task, owner: { span: ofCall, basis: 'presumed' } };
+  const context = recordedOwnerAt(trace, writtenIn, sentNs);
+  if (context >= 0 && isSynchronous(command)) return { span, task, owner: { span: context, basis: 'recorded' } };
+  return { span, task, owner: context >= 0 && isAloneUntil(trace, context, sentNs) ? { span: context, basis: 'presumed' } : null };
+}
+
+function canCheck(trace: Trace, { span, owner }: StartedSpan, atNs: Nanoseconds): boolean {
+  const isAlone = owner !== null && isAloneUntil(trace, owner.span, atNs);
+  return !isAlone && overlapsRequest(trace, span) && !isWatched(trace, span);
+}
+
+/** `isOfUser`: whether a call of the user has made it. It then follows that call, unless the response has reached another request. */
+function check(trace: Trace, start: StartedSpan, askedNs: Nanoseconds, isOfUser: boolean): StartedSpan {
+  const { span, owner } = start;
+  const context = owner?.basis === 'recorded' ? owner.span : (linksOf(trace).context[askingSlice(trace, span)] ?? -1);
+  const batch = batchesOf(trace).get(span)?.requests;
+  if (batch !== undefined) {
+    if (owner !== null && batch.includes(owner.span)) return { ...start, sharedWith: batch.filter((each) => each !== owner.span) };
+    return { span, task: -1, owner: { span: batch[0], basis: 'presumed' }, sharedWith: batch.slice(1) };
+  }
+  if (context < 0) return isContested(trace, span, owner?.span ?? -1) ? doubted(start) : start;
+  if (isOfUser && !isContested(trace, span, context)) return start;
+
+  const verdict = judgeContext(trace, span, context, askedNs);
+  if (verdict === 'awaited') return start;
+  if (verdict !== 'likely') return doubted(start);
+  return { ...start, owner: { span: context, basis: 'presumed' } };
+}
+
+function doubted(start: StartedSpan): StartedSpan {
+  return { ...start, owner: null, isDoubted: true };
+}
+
+function weaker(a: Basis, b: Basis): Basis {
+  return a === 'recorded' ? b : a;
+}
+
+function hasActivities(trace: Trace, span: SpanIndex): boolean {
+  return activitiesOf(trace)[trace.spans.thread[span]].length > 0;
+}
+
+/** Whether a request or a test of its thread had started by its end. */
+function overlapsRequest(trace: Trace, span: SpanIndex): boolean {
+  const { thread, startNs, endNs } = trace.spans;
+  const first = activitiesOf(trace)[thread[span]].at(0);
+  return first !== undefined && !(endNs.at(span) < startNs.at(first));
 }

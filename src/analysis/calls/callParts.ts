@@ -8,13 +8,13 @@ import type { SliceIndex, SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '.
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callStartedAt } from '../activities/callStarts.ts';
 import { maxBreakNs, pointOfThread } from '../blocks/blocks.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { directDependenciesOf } from '../path/directDependencies.ts';
 import { minShare } from '../services/serviceWaits.ts';
-import { callStartedAt } from './outgoingCalls.ts';
 
 /**
  *     the call   created    connect        written       header read        end

@@ -4,8 +4,9 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { outgoingCallsOf } from '../activities/callStarts.ts';
 import { type CallParts, partsOfCall, stageOfCall } from './callParts.ts';
-import { callerOf, hostOfCall, outgoingCallsOf } from './outgoingCalls.ts';
+import { callerOf, hostOfCall } from './outgoingCalls.ts';
 
 /** Looks at the middle of the call's time in the queue. Null if no other call to its host was in progress then. O(calls). */
 export function describeCallsAhead(trace: Trace, { call }: CallParts): TranslatableText | null {

@@ -9,13 +9,13 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { SliceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callStartedAt } from '../activities/callStarts.ts';
 import { ownerAt } from '../attribution/owners.ts';
 import { pointOfTask } from '../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { noteCutSearch } from '../cutSearches.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { callStartedAt } from './outgoingCalls.ts';
 
 interface Retry {
   readonly failed: SpanIndex;

@@ -31,4 +31,6 @@ export interface Attribution {
    * That the wait was for it is presumed.
    */
   readonly endedCalls: ReadonlyMap<WaitIndex, TaskIndex>;
+  /** For each `Promise.all` without a probe, by the reaction of its last member: the reactions of the others. */
+  readonly joins?: ReadonlyMap<TaskIndex, readonly TaskIndex[]>;
 }

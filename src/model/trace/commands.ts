@@ -18,6 +18,13 @@ export interface UserCall {
   readonly returnedAt?: SourceIndex;
 }
 
+export interface Asker {
+  readonly task: TaskIndex;
+  readonly atNs: Nanoseconds;
+  /** Whether the order of the responses proves that the promise is that of the command. */
+  readonly basis: Basis;
+}
+
 /** Such a command runs within its call. Nothing waits for its answer, and its time is running time of the thread. */
 export function isSynchronous({ service }: Pick<Command, 'service'>): boolean {
   return service === 'SQLite';
@@ -50,6 +57,10 @@ export interface Command {
   readonly settle: EventIndex;
   /** The call that has created that promise. At level `watch`: the function that has resumed in the callback of the answer. */
   readonly answered: (UserCall & { readonly basis: Basis }) | null;
+  /** The task that has created that promise, and when. Unlike a call, it can be a callback of a package. */
+  readonly asker: Asker | null;
+  /** The task that ran during the write; −1 if unknown. */
+  readonly writtenIn: TaskIndex;
   /** The call during which it was written. A library with a queue also writes the commands of other calls. */
   readonly writer: UserCall | null;
   /** At level `watch`, which records no writer: the request or test in whose context it was written; −1 if unknown. */

@@ -133,6 +133,8 @@ export class Commands {
       ahead,
       source,
       writer,
+      writtenIn: isInItsCall ? this.#thread.stack.task : -1,
+      asker: null,
       activity: record.activity,
       sentNs: timeNs - ageNs,
       isFollowed: true,
@@ -183,8 +185,9 @@ export class Commands {
   #describe(promise: number): Settled {
     const { promises, tasks } = this.#thread;
     const createdNs = promises.createdNs[promise];
-    const call = this.#callOf(promises.creator[promise], createdNs, promise);
-    return { event: promises.settleEvent[promise], createdNs, call, calledNs: tasks.createdNs[call?.task ?? -1] ?? 0 };
+    const creator = promises.creator[promise];
+    const call = this.#callOf(creator, createdNs, promise);
+    return { event: promises.settleEvent[promise], createdNs, creator, call, calledNs: tasks.createdNs[call?.task ?? -1] ?? 0 };
   }
 
   /** The read that has settled no promise, and whose callback has queued the running code, by way of nothing but a library's own. */

@@ -6,6 +6,7 @@ import type { Command, UserCall } from '../../model/trace/commands.ts';
 export interface Settled {
   readonly event: number;
   readonly createdNs: number;
+  readonly creator: number;
   readonly call: UserCall | null;
   /** When that call began, at level `watch` its caller. If that is after the write of a command, the answer has only freed a connection. */
   readonly calledNs: number;
@@ -17,7 +18,7 @@ interface Deferred extends Settled {
   readonly readsBetween: readonly Delivery[] | null;
 }
 
-type AnsweredCommand = { -readonly [Key in 'settle' | 'answered']: Command[Key] } & Pick<Command, 'writer' | 'role'> & {
+type AnsweredCommand = { -readonly [Key in 'settle' | 'answered' | 'asker']: Command[Key] } & Pick<Command, 'writer' | 'role'> & {
     readonly sentNs: number;
   };
 
@@ -57,14 +58,18 @@ export function pairAnswers(delivery: Delivery): void {
 
 /** Deferred callbacks keep no order. So the promise must be of the call that has written the command, or else without an alternative. */
 function pairWithDeferred(command: AnsweredCommand, deferred: readonly Deferred[]): void {
-  const candidates = deferred.filter(({ call, calledNs }) => call !== null && calledNs <= command.sentNs);
-  const ofWriter = candidates.find(({ call }) => call?.task === command.writer?.task && call?.wait === command.writer?.wait);
+  const ofCalls = deferred.filter(({ call, calledNs }) => call !== null && calledNs <= command.sentNs);
+  const candidates = ofCalls.length > 0 ? ofCalls : deferred.filter(({ call, createdNs }) => call === null && createdNs <= command.sentNs);
+  const ofWriter = ofCalls.find(({ call }) => call?.task === command.writer?.task && call?.wait === command.writer?.wait);
   const isUnambiguous = candidates.every((each) => !mayBeBatched(each) && isSameCall(each, candidates[0]));
   const own = ofWriter ?? (isUnambiguous ? candidates.at(0) : undefined);
-  if (!own?.call || command.answered !== null) return;
+  if (own !== undefined && command.answered === null) pair(command, own, 'recorded');
+}
 
-  command.settle = own.event;
-  command.answered = { ...own.call, basis: 'recorded' };
+function pair(command: AnsweredCommand, { event, creator, createdNs, call }: Settled, basis: Basis): void {
+  command.settle = event;
+  command.answered = call && { ...call, basis };
+  command.asker = { task: creator, atNs: createdNs, basis };
 }
 
 /** A library can handle several reads in the callback that the first one has queued. The others then settle nothing of their own. */
@@ -75,6 +80,7 @@ function mayBeBatched({ readsBetween }: Deferred): boolean {
 }
 
 function isSameCall(a: Settled, b: Settled): boolean {
+  if (a.call === null && b.call === null) return a.creator === b.creator;
   return a.call?.task === b.call?.task && a.call?.wait === b.call?.wait;
 }
 
@@ -87,8 +93,7 @@ function pairWithPromises({ answers: all, commands, settled, isLastPartial }: De
     const own = only ?? (calls.length === answers ? calls[position] : undefined);
     if (own === undefined || position >= answers || own.calledNs > command.sentNs) continue;
     if (command.settle >= 0 && command.settle !== own.event && command.answered !== null) continue;
-    command.settle = own.event;
-    command.answered = own.call && { ...own.call, basis };
+    pair(command, own, basis);
   }
 }
 

@@ -42,6 +42,7 @@ import { Commands } from './commands.ts';
 import { Coroutines } from './coroutines.ts';
 import { EndedCalls } from './endedCalls.ts';
 import { IdToRow } from './idToRow.ts';
+import { Joins } from './joins.ts';
 import { Levels, throttledNote } from './levels.ts';
 import { LoopUtilization } from './loopUtilization.ts';
 import { NodeFacts } from './nodeFacts.ts';
@@ -147,6 +148,7 @@ export class ThreadReplay implements Records {
   readonly commands: Commands;
   readonly claims: Claims = new Claims();
   readonly endedCalls: EndedCalls;
+  readonly joins: Joins;
   readonly counters: SegmentCounters = new SegmentCounters();
   readonly #reader = new RecordReader();
   readonly #settling: Settling;
@@ -198,6 +200,7 @@ export class ThreadReplay implements Records {
     this.values = new ValueReplay(state, rows.values);
     this.commands = new Commands(state, this.activities, this.levels);
     this.endedCalls = new EndedCalls(state);
+    this.joins = new Joins(state);
     this.state = state;
     this.#settling = new Settling(state);
     this.#coroutines = new Coroutines(state, this.#settling);
@@ -247,7 +250,7 @@ export class ThreadReplay implements Records {
     const definitions = texts.sites.length + texts.fileCount + this.messages.endpoints.length + this.counters.series.length;
     // An activity also becomes a span.
     const spans = this.spans.length + 2 * this.activities.list.length;
-    const attributed = this.claims.size + this.endedCalls.size;
+    const attributed = this.claims.size + this.endedCalls.size + this.joins.byTask.size;
     return costOfRows({
       events: events.length,
       slices: slices.added,
@@ -426,6 +429,7 @@ export class ThreadReplay implements Records {
     if (wokenBy >= 0) this.#memory.afterSettle(row, wokenBy);
     this.#aborts.attributeSettle(row);
     this.commands.onSettle(row);
+    if (this.activities.list.length > 0) this.joins.onSettle(row, this.#settling.reaction);
   }
 
   reactionStart(time: number, promise: number): void {

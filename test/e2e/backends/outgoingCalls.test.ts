@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { outgoingCallsOf } from '../../../src/analysis/calls/outgoingCalls.ts';
+import { outgoingCallsOf } from '../../../src/analysis/activities/callStarts.ts';
 import { retriesOf } from '../../../src/analysis/calls/retries.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { linkSecretVariable } from '../../../src/model/contract/launch.ts';

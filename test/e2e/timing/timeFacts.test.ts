@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { outgoingCallsOf } from '../../../src/analysis/activities/callStarts.ts';
 import { partsOfCall } from '../../../src/analysis/calls/callParts.ts';
-import { outgoingCallsOf } from '../../../src/analysis/calls/outgoingCalls.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { spanCode, taskCode } from '../../../src/model/codes.ts';

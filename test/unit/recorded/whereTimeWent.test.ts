@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { readyFrom } from '../../../src/analysis/account/readiness.ts';
+import { outgoingCallsOf } from '../../../src/analysis/activities/callStarts.ts';
 import { partsOfCall } from '../../../src/analysis/calls/callParts.ts';
-import { outgoingCallsOf } from '../../../src/analysis/calls/outgoingCalls.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { predictLine } from '../../../src/analysis/path/predictions.ts';

@@ -15,8 +15,8 @@ interface Read {
 }
 
 function read({ settles = [], readsBetween = [], writer, role = 'read' }: Read): Delivery {
-  const command = { settle: -1, answered: null, writer: writer ?? null, role, sentNs: 10 };
-  const deferred = settles.map((call, event) => ({ event, createdNs: 5, call, calledNs: 5, readsBetween }));
+  const command = { settle: -1, answered: null, asker: null, writer: writer ?? null, role, sentNs: 10 };
+  const deferred = settles.map((call, event) => ({ event, createdNs: 5, creator: call.task, call, calledNs: 5, readsBetween }));
   const seen = { settled: [], deferred, resumed: null, knowsEnd: true, isOver: true, isLastPartial: false };
   return { task: 0, slice: 0, timeNs: 20, answers: 1, commands: new Map([[0, command]]), ...seen };
 }

@@ -1,7 +1,7 @@
 // What the timeline says that a wait was for.
 
 import { expect, it } from 'vitest';
-import { outgoingCallsOf } from '../../../src/analysis/calls/outgoingCalls.ts';
+import { outgoingCallsOf } from '../../../src/analysis/activities/callStarts.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { describeSpan } from '../../../src/viewmodel/detail/describeSpan.ts';
 import { waitTargetPhrases } from '../../../src/viewmodel/detail/waitTarget.ts';

@@ -5,9 +5,10 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { outgoingCallsOf } from '../../activities/callStarts.ts';
 import { activityOfMessage, exchangeOf } from '../../activities/httpExchanges.ts';
 import { startsOf } from '../../attribution/startedSpans.ts';
-import { callerOf, outgoingCallsOf } from '../../calls/outgoingCalls.ts';
+import { callerOf } from '../../calls/outgoingCalls.ts';
 import { retriesOf } from '../../calls/retries.ts';
 import { type Evidence, type Finding, findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';

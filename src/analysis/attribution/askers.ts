@@ -1,0 +1,102 @@
+// Decides whether the async context in which a command or an outgoing call was asked for is that of its request.
+//
+// A queue runs the job of one request in the context of another. So the context counts only with a reason:
+//
+//     no other request was open             nobody else can have asked
+//     the request has waited for it         see awaitedWork.ts
+//     the request has started it directly   and its response has reached no other request
+
+import { spanCode } from '../../model/codes.ts';
+import type { Command } from '../../model/trace/commands.ts';
+import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
+import { waitBefore } from '../blocks/blocks.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { awaitedWorkOf } from './awaitedWork.ts';
+import { askingSlice } from './batches.ts';
+import { connectionsOf, sentAt } from './commandFacts.ts';
+import { contextOfAsker, firstReaction, handoversOf, isContested } from './handovers.ts';
+import { isSharedHandle } from './owners.ts';
+import { servedInLoops } from './servingLoops.ts';
+import { isHandedOver, linksOf, sliceAt } from './sliceLinks.ts';
+
+/**
+ * - `awaited`: the request of the context has waited for the response.
+ * - `likely`: it has not, but nothing points to another request.
+ * - `unproven`: a queue may have run it, and nobody has waited for it.
+ * - `contested`: its response has reached another request.
+ */
+export type ContextVerdict = 'awaited' | 'likely' | 'unproven' | 'contested';
+
+/** Whether no other request has been open on its thread from the start of `activity` until a time. Tests are compared with tests. */
+export function isAloneUntil(trace: Trace, activity: SpanIndex, atNs: Nanoseconds): boolean {
+  return atNs < aloneUntilOf(trace).get(activity)!;
+}
+
+const aloneUntilOf = oncePerTrace((trace) => {
+  const { kind, startNs, endNs } = trace.spans;
+  const aloneUntil = new Map<SpanIndex, Nanoseconds>();
+  for (const ofThread of activitiesOf(trace))
+    for (const rivals of Map.groupBy(ofThread, (span) => kind[span] === spanCode.test).values()) {
+      let latestEndNs = 0;
+      for (const [at, span] of rivals.entries()) {
+        const nextNs = at + 1 < rivals.length ? startNs.at(rivals[at + 1]) : Infinity;
+        aloneUntil.set(span, latestEndNs <= startNs.at(span) ? nextNs : 0);
+        latestEndNs = Math.max(latestEndNs, Number.isNaN(endNs.at(span)) ? Infinity : endNs.at(span));
+      }
+    }
+  return aloneUntil;
+});
+
+/** O(slices) once per trace. */
+export function judgeContext(trace: Trace, span: SpanIndex, context: SpanIndex, askedNs: Nanoseconds): ContextVerdict {
+  const { responses, followed, lenders } = awaitedWorkOf(trace);
+  const isAwaited = !lenders.has(context) && responses.get(span)?.includes(context) === true;
+  if (isAwaited) return servedInLoops(trace).has(span) ? 'contested' : 'awaited';
+  if (isContested(trace, span, context)) return 'contested';
+  // The end of a request that hangs can't confirm anything.
+  if (!followed.has(context) && !lenders.has(context)) return 'likely';
+  return isStartedDirectly(trace, askingSlice(trace, span), askedNs, lenders.has(context)) ? 'likely' : 'unproven';
+}
+
+/** Whether the request's own code has led to a slice without a timer or a response in between. It may have waited for a lock or a pool. */
+function isStartedDirectly(trace: Trace, asking: SliceIndex, askedNs: Nanoseconds, isLent: boolean): boolean {
+  const links = linksOf(trace);
+  const { begunIn, context, turn } = links;
+  const { slices: awaited, returnsTo } = awaitedWorkOf(trace);
+  let slice = asking;
+  let atNs = askedNs;
+  while (isLent || awaited[slice] === 0) {
+    const earlier = begunIn[slice];
+    if (earlier < 0 || context[earlier] !== context[slice]) return true;
+    if (turn[earlier] !== turn[slice] && !isHandedOver(trace, links, firstReaction(trace, slice))) return false;
+    atNs = trace.tasks.createdNs.at(trace.slices.task[slice]);
+    slice = earlier;
+  }
+  // A loop that has given the request its result continues with the job of another one.
+  return returnsTo[slice] === 0 || atNs < trace.waits.readyNs.at(waitBefore(trace, returnsTo[slice]));
+}
+
+/**
+ * Whether the promise that a response has settled may be that of a lock or a connection, which the callback of the command has released.
+ * A command is written in the context of its promise, or else by the code that has freed its connection or flushes a buffer.
+ */
+export function mayBeRelease(trace: Trace, command: Command): boolean {
+  const { context, turn } = linksOf(trace);
+  const writing = sliceAt(trace, command.writtenIn, sentAt(trace, command));
+  if (writing < 0 || context[writing] === contextOfAsker(trace, command)) return false;
+  if (handoversOf(trace).continued.has(command.span)) return true;
+  const [previous, next] = neighborsOf(trace).get(command)!;
+  if (previous?.writtenIn === command.writtenIn || next?.writtenIn === command.writtenIn) return false;
+  if (context[writing] < 0) return !isSharedHandle(trace, trace.slices.task[turn[writing]]);
+  return previous === undefined || contextOfAsker(trace, previous) !== context[writing];
+}
+
+/** The commands before and after each one on its connection. */
+const neighborsOf = oncePerTrace((trace) => {
+  const neighbors = new Map<Command, readonly (Command | undefined)[]>();
+  for (const own of connectionsOf(trace)) for (const [at, command] of own.entries()) neighbors.set(command, [own[at - 1], own[at + 1]]);
+  return neighbors;
+});

@@ -1,0 +1,81 @@
+// Finds the commands and outgoing calls that a library has sent once for several requests, as a data loader does.
+//
+//     /a waits ─┐                                  ┌─ /a resumes       All have begun to wait before the dispatch,
+//     /b waits ─┼─ dispatch ── query ⋯ response ───┼─ /b resumes       and one callback settles a promise for each.
+//     /c waits ─┘                                  └─ /c resumes
+//
+// A lock differs in at least one way. Its holder was resumed by a handover, releases it before it returns, and resumes a single request,
+// or also those that began to wait during the query.
+
+import { entryOf } from '../../model/entryOf.ts';
+import type { EventIndex, SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { waitBefore } from '../blocks/blocks.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { awaitedWorkOf } from './awaitedWork.ts';
+import { commandOfSpan } from './commandFacts.ts';
+import { firstReaction, handoversOf } from './handovers.ts';
+import { isHandedOver, linksOf, sliceAt } from './sliceLinks.ts';
+
+export interface Batch {
+  /** At least two, in the order in which they were resumed. */
+  readonly requests: readonly SpanIndex[];
+  /** The slice that has given them their results. */
+  readonly settler: SliceIndex;
+}
+
+/** By command or outgoing call. O(slices). */
+export const batchesOf: (trace: Trace) => ReadonlyMap<SpanIndex, Batch> = oncePerTrace((trace) => {
+  const { wokenIn, response } = linksOf(trace);
+  const { resumed, grants } = handoversOf(trace);
+  const settlers = new Map(resumed.filter((slice) => !grants.has(slice)).map((slice): [SliceIndex, SliceIndex[]] => [wokenIn[slice], []]));
+  const batches = new Map<SpanIndex, Batch>();
+  if (settlers.size === 0) return batches;
+
+  for (let slice = 0; slice < trace.slices.count; slice++) if (wokenIn[slice] >= 0) settlers.get(wokenIn[slice])?.push(slice);
+  for (const [settler, waiters] of settlers) {
+    if (waiters.length < 2 || waiters.some((slice) => grants.has(slice))) continue;
+    const span = response[firstReaction(trace, settler)];
+    const requests = span < 0 ? [] : findMembers(trace, span, settler, firstWaiters(trace, waiters));
+    if (requests.length >= 2) batches.set(span, { requests, settler });
+  }
+  return batches;
+});
+
+/** The first one of each promise. The others have found it in a cache. */
+function firstWaiters(trace: Trace, waiters: readonly SliceIndex[]): readonly SliceIndex[] {
+  const bySettle = new Map<EventIndex, SliceIndex>();
+  for (const slice of waiters) entryOf(bySettle, trace.waits.wokenBy[waitBefore(trace, slice)], () => slice);
+  return [...bySettle.values()];
+}
+
+function findMembers(trace: Trace, span: SpanIndex, settler: SliceIndex, waiters: readonly SliceIndex[]): readonly SpanIndex[] {
+  const links = linksOf(trace);
+  const { begunIn, context, response } = links;
+  const awaited = awaitedWorkOf(trace);
+  const members = waiters.filter((slice) => isHandedOver(trace, links, slice) || awaited.slices[slice] === 1);
+  const lastToWait = members.reduce((last, slice) => Math.max(last, begunIn[slice]), -1);
+  const dispatch = findDispatch(trace, span, lastToWait);
+  if (dispatch < 0 || isHandedOver(trace, links, dispatch)) return [];
+
+  // A request that has waited for the sender itself can be the holder of a lock.
+  const isOwnWork = awaited.slices[settler] === 1;
+  if (isOwnWork && (context[members[0]] !== context[settler] || response[dispatch] >= 0)) return [];
+  return [...new Set(members.map((slice) => context[slice]))];
+}
+
+/** The slice that has set off the sender after `lastToWait`; −1 if the sender has run before that. */
+function findDispatch(trace: Trace, span: SpanIndex, lastToWait: SliceIndex): SliceIndex {
+  const { begunIn } = linksOf(trace);
+  let dispatch = askingSlice(trace, span);
+  if (dispatch <= lastToWait) return -1;
+  while (begunIn[dispatch] > lastToWait) dispatch = begunIn[dispatch];
+  return firstReaction(trace, dispatch, lastToWait + 1);
+}
+
+/** The slice that has asked for a command, or made an outgoing call; −1 if unknown. */
+export function askingSlice(trace: Trace, span: SpanIndex): SliceIndex {
+  const command = commandOfSpan(trace).get(span);
+  if (command === undefined) return sliceAt(trace, trace.spans.task[span], trace.spans.startNs.at(span));
+  return command.asker === null ? -1 : sliceAt(trace, command.asker.task, command.asker.atNs);
+}

@@ -1,0 +1,106 @@
+// Links each slice to the slices that have led to it, and to the request in whose async context it runs.
+
+import { functionCodes, taskCode } from '../../model/codes.ts';
+import type { EventIndex, SliceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { lastSliceBy } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { callStartedAt } from '../activities/callStarts.ts';
+import { waitBefore } from '../blocks/blocks.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { bySettle } from './answerCauses.ts';
+import { isSharedHandle, recordedOwnerAt } from './owners.ts';
+
+/** The columns are by slice, and have −1 for "none". A link always leads to an earlier slice. */
+export interface SliceLinks {
+  /** The previous slice of its task, or the one that has created the task. None for the callback of a socket. */
+  readonly begunIn: Int32Array;
+  /** The slice that has settled the promise for which it has waited. */
+  readonly wokenIn: Int32Array;
+  /** The command or the outgoing call whose response has resumed it. */
+  readonly response: Int32Array;
+  /** The request, job or test. Unlike an owner, it is passed on after that has ended. */
+  readonly context: Int32Array;
+  /** The last callback of the event loop. The slice is that callback, or one of its ticks and microtasks. */
+  readonly turn: Int32Array;
+}
+
+interface Waker {
+  readonly slice: SliceIndex;
+  readonly response: SpanIndex;
+}
+
+/** Promises that only follow each other. */
+const maxFollowed = 256;
+const noWaker: Waker = { slice: -1, response: -1 };
+const microtaskCodes: ReadonlySet<number> = new Set([taskCode.promise, taskCode.tick, taskCode.microtask, ...functionCodes]);
+
+/** O(slices). */
+export const linksOf: (trace: Trace) => SliceLinks = oncePerTrace((trace) => {
+  const { slices, tasks, waits } = trace;
+  const [begunIn, wokenIn, response, context, turn] = Array.from({ length: 5 }, () => new Int32Array(slices.count).fill(-1));
+  const findWaker = createWakerSearch(trace);
+  const latestTurns = new Int32Array(trace.threads.length);
+  for (let slice = 0; slice < slices.count; slice++) {
+    const task = slices.task[slice];
+    if (slices.depth[slice] === 0 && !microtaskCodes.has(tasks.kind[task])) latestTurns[tasks.thread[task]] = slice;
+    turn[slice] = latestTurns[tasks.thread[task]];
+    if (isSharedHandle(trace, task)) {
+      // The parser of HTTP calls the handler of the request that it has just read.
+      context[slice] = recordedOwnerAt(trace, task, slices.endNs.at(slice));
+      continue;
+    }
+    const begun = slices.previous[slice] < 0 ? sliceAt(trace, tasks.parent[task], tasks.createdNs.at(task)) : slices.previous[slice];
+    if (begun < slice) begunIn[slice] = begun;
+    const owner = recordedOwnerAt(trace, task, slices.startNs.at(slice));
+    context[slice] = owner < 0 ? (context[begunIn[slice]] ?? -1) : owner;
+
+    if (tasks.kind[task] !== taskCode.promise && !functionCodes.has(tasks.kind[task])) continue;
+    const waker = findWaker(waits.wokenBy[waitBefore(trace, slice)] ?? -1);
+    if (waker.slice < slice) wokenIn[slice] = waker.slice;
+    response[slice] = waker.response;
+  }
+  return { begunIn, wokenIn, response, context, turn };
+});
+
+/** The function returns the code behind the settle of a promise. That promise may have followed others. */
+export function createWakerSearch(trace: Trace): (settle: EventIndex) => Waker {
+  const { events, slices } = trace;
+  const commands = bySettle(trace);
+  const calls = callsBySlice(trace);
+  return (settle) => {
+    for (let event = settle, step = 0; event >= 0 && step < maxFollowed; event = events.cause[event], step++) {
+      const atNs = events.timeNs.at(event);
+      const slice = sliceAt(trace, events.task[event], atNs);
+      const command = commands.get(event);
+      if (command !== undefined) return { slice: -1, response: command.span };
+      if (slice >= 0 && slices.endNs.at(slice) >= atNs) return { slice, response: calls.get(slice) ?? -1 };
+    }
+    return noWaker;
+  };
+}
+
+/** By the slice that has read the status of their response. */
+const callsBySlice = oncePerTrace((trace) => {
+  const calls = new Map<SliceIndex, SpanIndex>();
+  for (const { task, timeNs, callNs } of observationsOf(trace, 'callAnswered'))
+    if (task >= 0) calls.set(sliceAt(trace, task, timeNs), callStartedAt(trace, trace.tasks.thread[task], callNs));
+  return calls;
+});
+
+export function sliceAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SliceIndex {
+  return task < 0 ? -1 : lastSliceBy(trace, task, atNs);
+}
+
+/** Whether code in another context has resumed it, as the release of a lock does. A socket works for everybody, and does not count. */
+export function isHandedOver(trace: Trace, { wokenIn, context }: SliceLinks, slice: SliceIndex): boolean {
+  const waker = wokenIn[slice];
+  return waker >= 0 && context[slice] >= 0 && context[waker] !== context[slice] && !isSharedHandle(trace, trace.slices.task[waker]);
+}
+
+/** The slice that has resumed it within its own context, or else the one in which its wait has begun. */
+export function ledBy({ begunIn, wokenIn, context }: SliceLinks, slice: SliceIndex): SliceIndex {
+  const waker = wokenIn[slice];
+  return waker >= 0 && context[waker] === context[slice] ? waker : begunIn[slice];
+}
