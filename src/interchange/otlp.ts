@@ -5,6 +5,7 @@ import { findAncestor } from '../analysis/ancestors.ts';
 import { outcomeOfAttempt } from '../analysis/attribution/attempts.ts';
 import { callOfRequest, causeOfActivity } from '../analysis/attribution/caused.ts';
 import { causesOfActivity, sendsOf } from '../analysis/attribution/handoffs.ts';
+import { activityWithin } from '../analysis/attribution/operationWork.ts';
 import { ownerOfStart, remoteOwnerOf } from '../analysis/attribution/remoteWork.ts';
 import { ownerOfSend } from '../analysis/attribution/senders.ts';
 import { startsOf } from '../analysis/attribution/startedSpans.ts';
@@ -113,8 +114,9 @@ class Spans {
     const { tasks } = this.#trace;
     const at = findAncestor(this.#trace, task, (each) => this.#taskIds.has(each) || !coroutineCodes.has(tasks.kind[each]));
     const own = this.#taskIds.get(at);
-    if (own !== undefined && remoteOwnerOf(this.#trace, at)?.span === owner?.span) return own;
-    return owner === null ? this.#threadIds[thread] : this.#idsOfActivity(owner.span);
+    const activityOf = (each: TaskIndex): SpanIndex => activityWithin(this.#trace, owner?.span ?? -1, each, tasks.createdNs.at(each));
+    if (own !== undefined && remoteOwnerOf(this.#trace, at)?.span === owner?.span && activityOf(at) === activityOf(task)) return own;
+    return owner === null ? this.#threadIds[thread] : this.#idsOfActivity(activityOf(task));
   }
 
   #ofTask(task: TaskIndex): Span {

@@ -2,6 +2,7 @@
 //
 // Only names are exported: a route, but no path or URL, and an operation with its table, but no statement.
 
+import { routeOfRequest } from '../analysis/activities/operations.ts';
 import { commandOfSpan, nameOf, tableOf } from '../analysis/attribution/commandFacts.ts';
 import { spanCode } from '../model/codes.ts';
 import type { AnyService } from '../model/kinds/serviceKinds.ts';
@@ -39,9 +40,9 @@ export function describeCall(trace: Trace, span: SpanIndex): Described | undefin
 }
 
 /** Its name is `GET /orders/:id`. It has `(not found)` or `(other)` instead of a route if there is none. */
-function describeRequest({ spans, strings }: Trace, span: SpanIndex): Described {
-  const { 1: method = '', 2: route } = /^(\S+)(?: (\/.*))?/.exec(strings[spans.name[span]]) ?? [];
-  const status = spans.status[span];
+function describeRequest(trace: Trace, span: SpanIndex): Described {
+  const { 1: method = '', 2: route } = /^(\S+)(?: (\/.*))?/.exec(routeOfRequest(trace, span)) ?? [];
+  const status = trace.spans.status[span];
   return {
     name: nameOfHttp(method, route),
     kind: otlpSpanKinds.server,

@@ -39,8 +39,8 @@ export type ServedKind = 'request' | HandoffKind;
 export const servedCodes: ReadonlySet<number> = new Set(servedKinds.map((kind) => spanCode[kind]));
 /** Those of them that a send starts. */
 export const handlerCodes: ReadonlySet<number> = new Set(handoffKinds.map((kind) => spanCode[kind]));
-/** The kinds of spans for which tasks work. */
-export const ownerCodes: ReadonlySet<number> = new Set([...servedCodes, spanCode.test]);
+/** The kinds of spans for which tasks work. An operation within one of the others is only a part of that one. */
+export const ownerCodes: ReadonlySet<number> = new Set([...servedCodes, spanCode.test, spanCode.operation]);
 
 /** The marks that are lines of output. */
 export const outputCodes: ReadonlySet<number> = new Set([markCode.console, markCode.stdout, markCode.stderr]);

@@ -181,6 +181,7 @@ export class TraceBuilder {
     const commands = metadata.parts.flatMap(({ replay }) => replay.commands.assemble());
     const activities = metadata.parts.map(({ replay }) => replay.activities.spansById());
     const claims = metadata.parts.flatMap(({ replay }, thread) => replay.claims.assemble(activities[thread]));
+    const operations = metadata.parts.flatMap(({ replay }, thread) => replay.operations.assemble(activities[thread]));
     const endedCalls = new Map(metadata.parts.flatMap(({ replay }) => [...replay.endedCalls.byWait]));
     const hasAttribution = claims.length + endedCalls.size > 0 || activities.some(({ size }) => size > 0);
     return {
@@ -189,7 +190,7 @@ export class TraceBuilder {
       ...assembleMessages(metadata, this.#rows, tables, this.#derived?.messages, this.#isClosed),
       spans,
       ...(commands.length > 0 && { commands }),
-      ...(hasAttribution && { attribution: { claims, activities, endedCalls } }),
+      ...(hasAttribution && { attribution: { claims, activities, operations, endedCalls } }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),
     };
   }

@@ -1,6 +1,7 @@
 // Words the parts of a flow, in the same way for the terminal, the timeline and agents.
 
 import { exactNameOf } from '../analysis/activities/exactName.ts';
+import { hasFailedBehindStatus, refusalOf } from '../analysis/activities/operations.ts';
 import { streamOf } from '../analysis/activities/streamedResponses.ts';
 import { hasFailed } from '../analysis/activities/taskActivities.ts';
 import { hasMixedOutcomes, outcomeOfAttempt } from '../analysis/attribution/attempts.ts';
@@ -81,10 +82,11 @@ export function resultOf(trace: Trace, span: SpanIndex): string {
   const { spans, strings } = trace;
   if (isScriptMiss(trace, span) || isQueuedInMulti(trace, span)) return '';
   const outcome = outcomeOfAttempt(trace, span);
-  if (spans.status[span] > 0 && outcome !== 'unfinished') return String(spans.status[span]);
+  if (spans.status[span] > 0 && outcome !== 'unfinished' && !hasFailedBehindStatus(trace, span)) return String(spans.status[span]);
   if (isFailure(spans.kind[span], outcome)) return t('failed');
   if (outcome !== 'succeeded') return t(outcome);
   if (spans.kind[span] === spanCode.command) return '';
+  if (refusalOf(trace, span) !== '') return t('refused');
   // A remote call can end with a code that is no failure of its server.
   return (spans.kind[span] === spanCode.rpc && strings[spans.detail[span]]) || t('done');
 }
@@ -176,10 +178,10 @@ export function describeResponse(trace: Trace, span: SpanIndex): string {
   return wentOn ? t('responded after {0}', formatDuration(endNs.at(span) - startNs.at(span))) : '';
 }
 
-/** Empty unless a command has an answer that looks like a failure or lacks a result. */
+/** Empty unless a command or an operation has a result that looks like a failure, or a command lacks one. */
 export function describeRoutineAnswer(trace: Trace, span: SpanIndex): string {
   if (isScriptMiss(trace, span)) return t('script not cached yet');
-  return isQueuedInMulti(trace, span) ? t('in MULTI') : '';
+  return isQueuedInMulti(trace, span) ? t('in MULTI') : refusalOf(trace, span);
 }
 
 /** Empty unless the response of a request or an outgoing call was streamed. */

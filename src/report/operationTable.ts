@@ -50,6 +50,8 @@ function isActivity({ kind }: OperationRow): boolean {
 
 function nameOf({ kind, name }: OperationRow): string {
   if (kind === 'job') return t('job {0}', name);
+  // The requests that have nothing but this operation are another row with its name.
+  if (kind === 'operation') return t('{0} (operation)', name);
   return kind === 'test' ? t('test {0}', name) : name;
 }
 

@@ -7,11 +7,14 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { exchangeOf } from './httpExchanges.ts';
+import { routeOfRequest } from './operations.ts';
 
 /** `PUT /orders/27` for a request, and `PUT example.com/orders/27` for an outgoing call. The name of the span if its message is unknown. */
 export function exactNameOf(trace: Trace, span: SpanIndex): string {
   const { spans, messages, strings } = trace;
   const name = strings[spans.name[span]];
+  // The name of an operation says more than the path of its endpoint.
+  if (name !== routeOfRequest(trace, span)) return name;
   const exchange = exchangeOf(trace, span);
   if (exchange === null) return recordedPathOf(trace, span) ?? name;
   const exact = strings[messages.route[exchange.request]];

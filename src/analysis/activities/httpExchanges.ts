@@ -17,6 +17,7 @@ import { detailOf } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
+import { routeOfRequest } from './operations.ts';
 import { endOf } from './runningTests.ts';
 
 /** The messages that begin a request and its response. `response` is −1 if it is unknown. */
@@ -195,8 +196,8 @@ function pairLoneCalls(
   return [...sentBy].flatMap(([call, own]) => (own.length === 1 ? [[call, own[0]] as const] : []));
 }
 
-function hasMethodOf({ spans, messages, strings }: Trace, span: SpanIndex, request: MessageIndex): boolean {
-  return strings[spans.name[span]].split(' ', 1)[0] === strings[messages.route[request]].split(' ', 1)[0];
+function hasMethodOf(trace: Trace, span: SpanIndex, request: MessageIndex): boolean {
+  return routeOfRequest(trace, span).split(' ', 1)[0] === trace.strings[trace.messages.route[request]].split(' ', 1)[0];
 }
 
 function sentAt({ messages, events }: Trace, message: MessageIndex): Nanoseconds {

@@ -10,6 +10,8 @@ interface Omitted {
   readonly failed: number;
 }
 
+const kindsByRow = { omittedRequests: 'request', omittedOperations: 'operation' } as const;
+
 /** O(observations) once per trace. */
 export function omittedActivities(trace: Trace, kind: SpanKind): Omitted {
   return omittedByKind(trace).get(kind) ?? { count: 0, failed: 0 };
@@ -20,8 +22,8 @@ export function omittedRequests(trace: Trace): Omitted {
 }
 
 const omittedByKind = oncePerTrace((trace): ReadonlyMap<SpanKind, Omitted> => {
-  const rows = observationsOf(trace, 'omittedRequests', 'omittedHandlers');
-  const byKind = Map.groupBy(rows, (row) => (row.kind === 'omittedHandlers' ? row.handoff : 'request'));
+  const rows = observationsOf(trace, 'omittedRequests', 'omittedHandlers', 'omittedOperations');
+  const byKind = Map.groupBy(rows, (row) => (row.kind === 'omittedHandlers' ? row.handoff : kindsByRow[row.kind]));
   return new Map(Array.from(byKind, ([kind, own]) => [kind, sumOf(own)]));
 });
 

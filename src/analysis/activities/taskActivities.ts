@@ -7,9 +7,14 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
+import { innerOperationOf } from './operations.ts';
 
-/** By thread, in the order of their starts. */
-export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('test', ...servedKinds);
+const withOperations = spansByThread('test', 'operation', ...servedKinds);
+
+/** By thread, in the order of their starts. An operation is listed only if it is in no other activity. */
+export const activitiesOf: ReturnType<typeof spansByThread> = oncePerTrace((trace) =>
+  withOperations(trace).map((own) => own.filter((span) => innerOperationOf(trace, span) === undefined)),
+);
 
 /** The span of the activity that an observation names by its id; −1 if that has no record. */
 export function spanOfFact(trace: Trace, { task, activity }: { readonly task: TaskIndex; readonly activity: number }): SpanIndex {

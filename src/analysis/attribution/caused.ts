@@ -7,6 +7,7 @@ import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOfMessage, exchangeOf } from '../activities/httpExchanges.ts';
+import { innerOperationOf, operationsBelow } from '../activities/operations.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { causesOfActivity, previousAttemptOf, sendsOf } from './handoffs.ts';
@@ -49,14 +50,16 @@ export function callOfRequest(trace: Trace, request: SpanIndex): SpanIndex {
   return callsByRequest(trace).get(request) ?? -1;
 }
 
-/** The jobs, handlers and requests that an activity has caused directly. */
+/** The operations, jobs, handlers and requests that an activity has caused directly. */
 export function activitiesCausedBy(trace: Trace, span: SpanIndex): readonly SpanIndex[] {
   const calls = (workByOwner(trace).spans.get(span) ?? []).map((start) => requestOfCall(trace, start.span));
-  return [...handlersOfActivity(trace, span).map((handler) => handler.span), ...calls.filter((request) => request >= 0)];
+  const handlers = handlersOfActivity(trace, span).map((handler) => handler.span);
+  return [...operationsBelow(trace, span), ...handlers, ...calls.filter((request) => request >= 0)];
 }
 
 /** The activity that has caused another one; for a batch, the first one. −1 if it starts a flow. */
 export function causeOfActivity(trace: Trace, span: SpanIndex): SpanIndex {
+  if (trace.spans.kind[span] === spanCode.operation) return innerOperationOf(trace, span)?.outer ?? -1;
   if (trace.spans.kind[span] === spanCode.otelSpan) return otelParents(trace).get(span) ?? -1;
   if (trace.spans.kind[span] !== spanCode.request) return linksOf(trace).causes.get(span) ?? -1;
   const start = startsOf(trace).get(callOfRequest(trace, span));

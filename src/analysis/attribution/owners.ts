@@ -8,7 +8,7 @@
 //
 // So the owner is what `AsyncLocalStorage` would say. A queue that starts one request's job from the end of another's passes on the wrong one.
 
-import { eventCode, functionCodes, servedCodes, spanCode, taskCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, spanCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { Observation } from '../../model/facts/observations.ts';
@@ -170,7 +170,7 @@ function decode(link: number): Owner | null {
 }
 
 /** A socket, a port or a server has many callbacks, and each may be for somebody else. */
-function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
+export function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
   const { kind, createEvent } = trace.tasks;
   const resource = resourceOf(trace, task);
   return kind[task] === taskCode.io && resource !== 'scope' && (createEvent[task] < 0 || resource === 'server');
@@ -178,7 +178,7 @@ function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
 
 const returnsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'testReturned')));
 
-const handlerReturnsOf = oncePerTrace(
+export const handlerReturnsOf: (trace: Trace) => ReadonlyMap<SpanIndex, Nanoseconds> = oncePerTrace(
   (trace) => new Map(observationsOf(trace, 'handlerReturned').map((fact) => [spanOfFact(trace, fact), fact.timeNs])),
 );
 
@@ -188,7 +188,7 @@ const handlerReturnsOf = oncePerTrace(
  */
 function isCovered(trace: Trace, { task, span }: Claim, atNs: Nanoseconds, isUserWork: boolean): boolean {
   const { spans, slices } = trace;
-  if (servedCodes.has(spans.kind[span])) return atNs <= (handlerReturnsOf(trace).get(span) ?? Number.POSITIVE_INFINITY);
+  if (spans.kind[span] !== spanCode.test) return atNs <= (handlerReturnsOf(trace).get(span) ?? Number.POSITIVE_INFINITY);
   const startNs = spans.startNs.at(span);
   const sliceEndNs = slices.endNs.at(lastSliceBy(trace, task, startNs));
   const returns = returnsByThread(trace).get(spans.thread[span]) ?? [];

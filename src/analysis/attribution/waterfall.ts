@@ -11,8 +11,10 @@ import type { Send } from '../../model/trace/handoffs.ts';
 import type { EventIndex, MessageIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { exchangeOf } from '../activities/httpExchanges.ts';
+import { innerOperationOf, operationsWithin, outermostOf } from '../activities/operations.ts';
 import { handlersOfActivity, otelSpansBelow, positionOfSend, requestOfCall } from './caused.ts';
 import { sendsOfActivity } from './handoffs.ts';
+import { activityWithin } from './operationWork.ts';
 import { sendBehind } from './remoteOwners.ts';
 import { ownerOfStart, remoteOwnerOf, workByOwner } from './remoteWork.ts';
 import { ownerOfSend } from './senders.ts';
@@ -45,6 +47,7 @@ type Line = Waterfall['messages'][number];
 
 /** A batch with several causes in the tree is below the first one. O(its work), after O(tasks + messages) once per trace. */
 export function waterfallOf(trace: Trace, activity: SpanIndex): Waterfall {
+  if (outermostOf(trace, activity) !== activity) return waterfallOfOperation(trace, activity);
   const root = spanNode(trace, activity, 'recorded');
   const messages: Line[] = [];
   // The loop also visits what it appends. A damaged trace could lead back to a span.
@@ -62,6 +65,15 @@ export function waterfallOf(trace: Trace, activity: SpanIndex): Waterfall {
   if (exchange !== null) messages.push({ message: exchange.request, from: null, to: root.item });
   if (exchange !== null && exchange.response >= 0) messages.push({ message: exchange.response, from: root.item, to: null });
   return { work: inPreorder(root), messages };
+}
+
+/** The branch of an operation in the tree of its request, job or test. */
+function waterfallOfOperation(trace: Trace, operation: SpanIndex): Waterfall {
+  const { work } = waterfallOf(trace, outermostOf(trace, operation));
+  const first = work.findIndex(({ item }) => item.kind === 'span' && item.index === operation);
+  const { depth } = work[first];
+  const end = work.findIndex((branch, at) => at > first && branch.depth <= depth);
+  return { work: work.slice(first, end < 0 ? undefined : end).map((branch) => ({ ...branch, depth: branch.depth - depth })), messages: [] };
 }
 
 /** An activity that can have work of its own, and its place in the tree. */
@@ -87,6 +99,7 @@ function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly N
   const [all, owner] = [workByOwner(trace), activity.item.index];
   const nodes = new Map(Array.from(all.tasks(owner), (task) => [task, taskNode(trace, task)]));
   const nearest = createNearest(trace, nodes, owner);
+  const parentOf = addOperations(trace, activity);
   /** The first task that each send has started. */
   const receivers = new Map<EventIndex, TaskNode>();
   for (const [task, node] of nodes) {
@@ -95,7 +108,8 @@ function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly N
     const sender = send < 0 ? null : nearest(events.task[send]);
     if (send >= 0 && !receivers.has(send)) receivers.set(send, node);
     // A parent starts no later than its child, so that the tree has no cycle.
-    (caller ?? (sender !== null && sender.startNs < node.startNs ? sender : activity)).children.push(node);
+    const starter = caller ?? (sender !== null && sender.startNs < node.startNs ? sender : null);
+    parentOf(starter, tasks.parent[task], node.startNs).children.push(node);
   }
   for (const message of all.messages(owner)) {
     // The row of its send stands for it.
@@ -107,22 +121,37 @@ function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly N
   const calls: Next[] = [];
   for (const start of all.spans.get(owner) ?? []) {
     const child = spanNode(trace, start.span, ownerOfStart(trace, start)!.basis);
-    const parent = nearest(start.task) ?? activity;
+    const parent = parentOf(nearest(start.task), start.task, child.startNs);
     if (spans.kind[start.span] === spanCode.outgoing) calls.push({ parent, child });
     else parent.children.push(child);
   }
   const otelSpans = otelSpansBelow(trace, owner).map((span) => ({ parent: activity, child: spanNode(trace, span, 'recorded') }));
-  return [...calls, ...otelSpans, ...addSends(trace, activity, nearest)];
+  return [...calls, ...otelSpans, ...addSends(trace, activity, (task, atNs) => parentOf(nearest(task), task, atNs))];
+}
+
+/** The function returns the parent for what a task does at a time: its nearest `call`, unless an operation is between them. */
+function addOperations(trace: Trace, activity: SpanNode): (call: TaskNode | null, task: TaskIndex, atNs: number) => Node {
+  const owner = activity.item.index;
+  const nodes = new Map([[owner, activity]]);
+  for (const span of operationsWithin(trace, owner)) {
+    nodes.set(span, spanNode(trace, span, 'recorded'));
+    (nodes.get(innerOperationOf(trace, span)!.outer) ?? activity).children.push(nodes.get(span)!);
+  }
+  return (call, task, atNs) => {
+    const span = activityWithin(trace, owner, task, atNs);
+    const isCallWithin = call !== null && (span === owner || activityWithin(trace, owner, call.item.index, call.startNs) === span);
+    return isCallWithin ? call : nodes.get(span)!;
+  };
 }
 
 /** Returns the jobs and handlers. */
-function addSends(trace: Trace, activity: SpanNode, nearest: (task: TaskIndex) => Node | null): readonly Next[] {
+function addSends(trace: Trace, activity: SpanNode, parentOf: (task: TaskIndex, atNs: number) => Node): readonly Next[] {
   const nodes = new Map<Send | null, Node>();
   for (const send of sendsOfActivity(trace, activity.item.index)) {
     const index = positionOfSend(trace, send);
     const node: Node = { item: { kind: 'send', index }, basis: ownerOfSend(trace, send)!.basis, startNs: send.fact.timeNs, children: [] };
     nodes.set(send, node);
-    (nearest(send.fact.task) ?? activity).children.push(node);
+    parentOf(send.fact.task, send.fact.timeNs).children.push(node);
   }
   return handlersOfActivity(trace, activity.item.index).map(({ span, send, basis }) => ({
     parent: nodes.get(send) ?? activity,

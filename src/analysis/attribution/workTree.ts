@@ -6,7 +6,9 @@ import type { Basis } from '../../model/trace/attribution.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { ownerOf, tasksOfActivity } from './owners.ts';
+import { outermostOf } from '../activities/operations.ts';
+import { startsByOperation, tasksWithin } from './operationWork.ts';
+import { ownerOf } from './owners.ts';
 import { startedSpansOf } from './startedSpans.ts';
 
 export interface Work {
@@ -40,17 +42,18 @@ function childrenByCall(trace: Trace, activity: SpanIndex): ReadonlyMap<TaskInde
   const add = (creator: TaskIndex, child: Child): void => {
     const passed: TaskIndex[] = [];
     let at = creator;
-    for (; !calls.has(at) && ownerOf(trace, at)?.span === activity; at = tasks.parent[at]) passed.push(at);
+    for (; !calls.has(at) && ownerOf(trace, at)?.span === outermostOf(trace, activity); at = tasks.parent[at]) passed.push(at);
     const call = calls.get(at) ?? -1;
     for (const task of passed) calls.set(task, call);
     entryOf(children, call, () => []).push(child);
   };
-  for (const index of tasksOfActivity(trace, activity)) {
+  for (const index of tasksWithin(trace, activity)) {
     if (!functionCodes.has(tasks.kind[index])) continue;
     add(tasks.parent[index], { item: { kind: 'task', index }, basis: ownerOf(trace, index)!.basis, startNs: tasks.createdNs.at(index) });
     calls.set(index, index);
   }
-  for (const { span, task, owner } of startedSpansOf(trace).get(activity) ?? []) add(task, spanItem(trace, span, owner!.basis));
+  const starts = startsByOperation(trace).get(activity) ?? startedSpansOf(trace).get(activity) ?? [];
+  for (const { span, task, owner } of starts) add(task, spanItem(trace, span, owner?.basis ?? 'presumed'));
   return children;
 }
 

@@ -9,8 +9,10 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import { timeByState } from '../account/threadStates.ts';
 import { omittedActivities } from '../activities/omittedRequests.ts';
+import { innerOperations, namesItsRequest } from '../activities/operations.ts';
 import { activitiesOf, hasFailed } from '../activities/taskActivities.ts';
 import { commandsOf, sentAt } from '../attribution/commandFacts.ts';
+import { startsByOperation } from '../attribution/operationWork.ts';
 import { ownerOfStart } from '../attribution/remoteWork.ts';
 import { startsOf } from '../attribution/startedSpans.ts';
 import { isWatched, traceHas } from '../coverage.ts';
@@ -52,7 +54,8 @@ const maxTypical = 200;
 export function operationsOf(run: Run): readonly Operation[] {
   const { trace } = run;
   const activities = activitiesOf(trace).flat();
-  const ended = activities.filter((span) => trace.spans.outcome[span] === activityCode.succeeded || hasFailed(trace, span));
+  const listed = [...activities, ...innerOperations(trace).filter((span) => !namesItsRequest(trace, span))];
+  const ended = listed.filter((span) => trace.spans.outcome[span] === activityCode.succeeded || hasFailed(trace, span));
   const byName = Map.groupBy(ended, (span) => `${trace.spans.kind[span]} ${trace.strings[trace.spans.name[span]]}`);
   const ofActivities = Array.from(byName, ([key, spans]) => operationOfActivities(trace, key, spans));
   if (trace.header.excerpt !== null || !traceHas(trace, 'no gaps')) return ofActivities;
@@ -75,7 +78,7 @@ function operationOfActivities(trace: Trace, key: string, spans: readonly SpanIn
     name: trace.strings[trace.spans.name[spans[0]]],
     samples: spans.map(sampleOf),
     isPartial: omittedActivities(trace, kind).count > 0,
-    commands: detailed.map((span) => commandsByOwner(trace).get(span)?.length ?? 0),
+    commands: detailed.map((span) => countCommands(trace, span)),
     failed: spans.filter((span) => hasFailed(trace, span)).length,
     parts: () => typicalParts(trace, spans),
   };
@@ -92,6 +95,15 @@ const countedCommands = oncePerTrace((trace) => commandsOf(trace).filter(({ role
 const commandsByOwner = oncePerTrace((trace) =>
   Map.groupBy(countedCommands(trace), ({ span }) => ownerOfStart(trace, startsOf(trace).get(span)!)?.span ?? -1),
 );
+
+const countedSpans = oncePerTrace((trace) => new Set(countedCommands(trace).map(({ span }) => span)));
+
+function countCommands(trace: Trace, activity: SpanIndex): number {
+  const ofOperation = startsByOperation(trace)
+    .get(activity)
+    ?.filter(({ span }) => countedSpans(trace).has(span));
+  return (ofOperation ?? commandsByOwner(trace).get(activity) ?? []).length;
+}
 
 /** The means of the activities around the median, so that an outlier does not decide which part has changed. */
 function typicalParts(trace: Trace, spans: readonly SpanIndex[]): readonly TimePart[] {

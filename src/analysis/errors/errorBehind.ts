@@ -13,22 +13,40 @@ import { firstSliceAfter, lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
+import { hasFailedBehindStatus, requestedOperationsOf } from '../activities/operations.ts';
 import { descendsFrom } from '../ancestors.ts';
 import { tasksOfActivity } from '../attribution/owners.ts';
 import { waitBefore } from '../blocks/blocks.ts';
 import { detailOf } from '../coverage.ts';
-import { errorsOfActivity, type RecordedError, type StepOfError } from './recordedErrors.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { errorsOfActivity, type RecordedError, recordedErrorsOf, type StepOfError } from './recordedErrors.ts';
 
 /** The error behind a failure is among the last ones of its activity. */
 const maxCandidates = 16;
 
 /** Null if the activity has not failed, or no error is known to be the reason. O(its errors + its tasks). */
 export function errorBehind(trace: Trace, span: SpanIndex): RecordedError | null {
-  const { kind, outcome, endNs } = trace.spans;
-  if (kind[span] !== spanCode.request) return errorsOfActivity(trace, span).findLast(({ isResult }) => isResult) ?? null;
-  if (outcome[span] !== activityCode.failed && outcome[span] !== activityCode.unfinished) return null;
+  const { kind, outcome } = trace.spans;
+  if (kind[span] !== spanCode.request) return resultsOf(trace).get(span) ?? null;
+  const operation = requestedOperationsOf(trace, span).find((each) => outcome[each] === activityCode.failed);
+  return ownErrorOfRequest(trace, span) ?? resultsOf(trace).get(operation ?? -1) ?? null;
+}
+
+const resultsOf = oncePerTrace(
+  (trace) => new Map(recordedErrorsOf(trace).flatMap((error) => error.resultOf.map((span) => [span, error] as const))),
+);
+
+/** The error that has cost a request its response, apart from the errors of its operations. */
+export function ownErrorOfRequest(trace: Trace, span: SpanIndex): RecordedError | null {
+  const { outcome, endNs } = trace.spans;
+  const hasServerError = outcome[span] === activityCode.failed && !hasFailedBehindStatus(trace, span);
+  if (!hasServerError && outcome[span] !== activityCode.unfinished) return null;
   const untilNs = endNs.at(span) || Number.POSITIVE_INFINITY;
-  const candidates = errorsOfActivity(trace, span).flatMap((error) => decidingSteps(error, untilNs).map((step) => ({ error, step })));
+  // The framework of an operation has handled its error, unless the code around it has got that too.
+  const isOpen = ({ resultOf, steps }: RecordedError): boolean => resultOf.every((each) => endNs.at(each) < steps.at(-1)!.timeNs);
+  const candidates = errorsOfActivity(trace, span)
+    .filter(isOpen)
+    .flatMap((error) => decidingSteps(error, untilNs).map((step) => ({ error, step })));
   const latest = candidates.reverse().sort((a, b) => b.step.timeNs - a.step.timeNs);
   return latest.slice(0, maxCandidates).find(({ step }) => !mayBeHandled(trace, span, step, untilNs))?.error ?? null;
 }

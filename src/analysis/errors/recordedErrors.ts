@@ -9,6 +9,7 @@ import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
+import { outermostOf } from '../activities/operations.ts';
 import { activitiesOf, spanOfFact } from '../activities/taskActivities.ts';
 import { ownerAt, ownerOfMoment } from '../attribution/owners.ts';
 import { observationsOf } from '../observations.ts';
@@ -42,8 +43,8 @@ export interface RecordedError {
   readonly thrownAt: SourceIndex;
   /** −1 if unknown. */
   readonly activity: SpanIndex;
-  /** Whether the handler of that activity has passed it to its library as its result. */
-  readonly isResult: boolean;
+  /** That activity, if its handler has passed the error to its library as its result, and the operations within it that it has failed. */
+  readonly resultOf: readonly SpanIndex[];
 }
 
 interface Description {
@@ -61,7 +62,7 @@ export const recordedErrorsOf: (trace: Trace) => readonly RecordedError[] = once
   const described = new Map<string, Description>();
   const messages = new MessageReader();
   const found = new Map<string, { description: Description; readonly steps: StepOfError[]; readonly activity: SpanIndex }>();
-  const results = new Set<readonly StepOfError[]>();
+  const results = new Map<readonly StepOfError[], SpanIndex[]>();
   for (const row of observationsOf(trace, 'error', 'errorMessage', 'errorStep', 'handlerFailed')) {
     const key = `${trace.tasks.thread[row.task]} ${row.error}`;
     if (row.kind === 'error' && row.depth === 0) described.set(key, messages.expect(key, { facts: row, causes: [], callers: [] }));
@@ -80,18 +81,18 @@ export const recordedErrorsOf: (trace: Trace) => readonly RecordedError[] = once
       continue;
     }
 
-    const activity = row.kind === 'errorStep' ? activityOfStep(trace, row) : spanOfFact(trace, row);
+    const activity = row.kind === 'errorStep' ? activityOfStep(trace, row) : outermostOf(trace, spanOfFact(trace, row));
     const entry = entryOf(found, `${key} ${activity}`, () => ({ description, steps: [], activity }));
     entry.description = description;
     if (row.kind === 'errorStep') entry.steps.push(stepOf(trace, row));
     else if (entry.steps.length === 0) entry.steps.push(stepOfResult(row));
-    if (row.kind === 'handlerFailed') results.add(entry.steps);
+    if (row.kind === 'handlerFailed') entryOf(results, entry.steps, () => []).push(spanOfFact(trace, row));
   }
   return Array.from(found.values(), ({ description, steps, activity }) => ({
     ...description,
     steps,
     activity,
-    isResult: results.has(steps),
+    resultOf: results.get(steps) ?? [],
     thrownAt: findThrow(trace, description.facts, steps[0]),
   }));
 });

@@ -25,6 +25,7 @@ import type { Occurrence, TimePart } from '../workload/timeParts.ts';
 import { durationOfFlow, extentOfFlow } from './flows.ts';
 import type { FlowPart } from './flowTree.ts';
 import { type QueueWait, queueWaitOf } from './queueWaits.ts';
+import { withoutOperations } from './withoutOperations.ts';
 
 export interface FlowTime {
   readonly totalNs: Nanoseconds;
@@ -38,8 +39,9 @@ export interface FlowTime {
 const maxDepth = 200;
 
 /** O(parts + slices of the activities on the chain). */
-export function timeOfFlow(trace: Trace, parts: readonly FlowPart[]): FlowTime {
+export function timeOfFlow(trace: Trace, allParts: readonly FlowPart[]): FlowTime {
   const { spans } = trace;
+  const parts = withoutOperations(trace, allParts);
   const first = parts[0].item.index;
   const { endNs } = extentOfFlow(trace, first);
   const activities = parts.filter(({ item }) => item.kind === 'span');

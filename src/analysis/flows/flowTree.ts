@@ -11,7 +11,7 @@ import { causeOfActivity } from '../attribution/caused.ts';
 import { sourceOfCommand } from '../attribution/commandCalls.ts';
 import { commandOfSpan } from '../attribution/commandFacts.ts';
 import { causesOfActivity } from '../attribution/handoffs.ts';
-import { tasksOfActivity } from '../attribution/owners.ts';
+import { activityWithin, tasksWithin } from '../attribution/operationWork.ts';
 import { remoteOwnerAt } from '../attribution/remoteOwners.ts';
 import { ownerOfStart } from '../attribution/remoteWork.ts';
 import { startsOf } from '../attribution/startedSpans.ts';
@@ -63,7 +63,7 @@ const outputByOwner = oncePerTrace((trace) =>
   Map.groupBy(printedOutputOf(trace), ({ task, thread, atNs }) => {
     const span = remoteOwnerAt(trace, task, atNs)?.span ?? -1;
     // What a client prints about a message of the activity is the client's own output.
-    return span >= 0 && isWithinProcess(trace, thread, trace.spans.thread[span]) ? span : -1;
+    return span >= 0 && isWithinProcess(trace, thread, trace.spans.thread[span]) ? activityWithin(trace, span, task, atNs) : -1;
   }),
 );
 
@@ -90,7 +90,7 @@ export function placeOfActivity(trace: Trace, span: SpanIndex): SourceLocation |
   const command = commandOfSpan(trace).get(span);
   if (command !== undefined) return sourceLocation(trace, sourceOfCommand(trace, command));
   const handler = causesOfActivity(trace, span)[0]?.received.source || tasks.source[takerOf(trace, span)];
-  const first = tasksOfActivity(trace, span).find((task) => isUserCall(trace, task));
+  const first = tasksWithin(trace, span).find((task) => isUserCall(trace, task));
   return sourceLocation(trace, handler || (first === undefined ? spans.source[span] : tasks.source[first]));
 }
 

@@ -7,6 +7,7 @@ import { type CopyName, copyNames, type TrialStep, trialEndings } from '../../mo
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findArrivedRequest } from '../activities/arrivedRequest.ts';
+import { hasFailedBehindStatus, refusalOf, requestedOperationsOf } from '../activities/operations.ts';
 import { hasChanged, hasWritten, type RowAccess } from '../databases/rowAccesses.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -15,7 +16,7 @@ import { findCopyAccesses, statementOf } from './copyAccesses.ts';
 export interface Copy {
   /** Its own request first, and then those that it has sent to other servers of the run. Empty if it has no record. */
   readonly requests: readonly SpanIndex[];
-  /** 0 without an answer. */
+  /** 0 without an answer. An operation that has failed counts as 500, and one that was refused as 400. */
   readonly status: number;
   /** Those of all its requests, in the order of sending. */
   readonly accesses: readonly RowAccess[];
@@ -44,7 +45,8 @@ const maxChanges = 64;
 /** In the order of their starts. */
 export const trialsOf: (trace: Trace) => readonly Trial[] = oncePerTrace((trace) => {
   const steps = observationsOf(trace, 'trialStep').filter(({ trial }) => trial !== '');
-  const trials = Array.from(Map.groupBy(steps, ({ trial }) => trial).values(), (own) => readTrial(trace, own));
+  const copied = [...Map.groupBy(steps, ({ trial }) => trial).values()].filter((own) => !own.some(({ step }) => step === 'query'));
+  const trials = copied.map((own) => readTrial(trace, own));
   return trials.sort((a, b) => a.startNs - b.startNs);
 });
 
@@ -67,12 +69,19 @@ function readTrial(trace: Trace, steps: readonly Step[]): Trial {
 
   const [first, second, repetition] = copyNames.map((name, at) => ({
     requests: requests[at],
-    status: requests[at].length === 0 ? 0 : trace.spans.status[requests[at][0]],
+    status: requests[at].length === 0 ? 0 : effectiveStatusOf(trace, requests[at][0]),
     accesses: byCopy[at],
     changes: byCopy[at].filter(hasEffect).slice(0, maxChanges),
     callCount: stepsOf(name, 'called').length,
   }));
   return { first, second, repetition, steps: new Set(steps.map(({ step }) => step)), threads, startNs, endNs, presumed };
+}
+
+function effectiveStatusOf(trace: Trace, request: SpanIndex): number {
+  if (hasFailedBehindStatus(trace, request)) return 500;
+  const status = trace.spans.status[request];
+  const isRefused = requestedOperationsOf(trace, request).some((operation) => refusalOf(trace, operation) !== '');
+  return isRefused && status > 0 && status < 400 ? 400 : status;
 }
 
 /** Undefined if the step is about no request, or that request has no activity. */

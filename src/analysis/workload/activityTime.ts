@@ -16,7 +16,9 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { readyFrom } from '../account/readiness.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
+import { outermostOf } from '../activities/operations.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
+import { worksWithin } from '../attribution/operationWork.ts';
 import { type Owner, ownerAt } from '../attribution/owners.ts';
 import { remoteOwnerAt, sendBehind } from '../attribution/remoteOwners.ts';
 import { threadOfSlice, waitBefore } from '../blocks/blocks.ts';
@@ -139,10 +141,20 @@ function isWorkOfRunner(trace: Trace, task: TaskIndex, { span, basis }: Owner): 
   return basis === 'presumed' && trace.spans.kind[span] === spanCode.test && trace.tasks.source[namingTaskOf(trace, task)] === 0;
 }
 
+/** An inner operation has a part of the stretches of its owner. */
+function stretchesOfActivity(trace: Trace, span: SpanIndex): Uint32Array {
+  const { slice, fromNs, toNs } = stretchesOf(trace);
+  const owner = outermostOf(trace, span);
+  const rows = stretchesBySpan(trace)(owner);
+  return owner === span
+    ? rows
+    : rows.filter((row) => worksWithin(trace, span, trace.slices.task[slice[row]], (fromNs[row] + toNs[row]) / 2));
+}
+
 /** By their starts. Those of one thread are in that order already. */
 function stretchesUntil(trace: Trace, span: SpanIndex, endNs: Nanoseconds): Uint32Array {
   const { slice, fromNs } = stretchesOf(trace);
-  const own = stretchesBySpan(trace)(span);
+  const own = stretchesOfActivity(trace, span);
   const hasOneThread = own.length === 0 || threadOfSlice(trace, slice[own[0]]) === threadOfSlice(trace, slice[own.at(-1)!]);
   const rows = hasOneThread ? own : own.toSorted((a, b) => fromNs[a] - fromNs[b] || a - b);
   const count = countBefore(rows.length, (at) => fromNs[rows[at]] <= endNs);

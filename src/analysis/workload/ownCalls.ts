@@ -5,6 +5,7 @@ import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
+import { startsByOperation } from '../attribution/operationWork.ts';
 import { startedSpansOf } from '../attribution/startedSpans.ts';
 import { reasonOfRetry, retriesOf } from '../calls/retries.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -20,7 +21,7 @@ const known = oncePerTrace(() => new Map<SpanIndex, readonly InnerTime[]>());
 
 /** In the order of their starts. */
 export function ownCallsOf(trace: Trace, activity: SpanIndex): readonly InnerTime[] {
-  const started = startedSpansOf(trace).get(activity);
+  const started = startsByOperation(trace).get(activity) ?? startedSpansOf(trace).get(activity);
   if (started === undefined) return [];
   return entryOf(known(trace), activity, () => started.flatMap(({ span }) => timesOfCall(trace, span)).sort((a, b) => a.fromNs - b.fromNs));
 }

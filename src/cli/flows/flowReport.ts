@@ -2,6 +2,7 @@
 
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
+import { refusalOf } from '../../analysis/activities/operations.ts';
 import { outcomeOfAttempt } from '../../analysis/attribution/attempts.ts';
 import { causesOfActivity, handlersOfSend, sendsOf, sendsOfActivity } from '../../analysis/attribution/handoffs.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
@@ -68,7 +69,7 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
     queuedNs: wait && wait.toNs - wait.fromNs,
     basis,
     place: failure?.location ?? placeOfActivity(trace, span),
-    error: failure?.text ?? (isScriptMiss(trace, span) ? 'NOSCRIPT' : null),
+    error: failure?.text ?? (isScriptMiss(trace, span) ? 'NOSCRIPT' : refusalOf(trace, span) || null),
     output: [...outputOfActivity(trace, span)],
     children: [],
   };

@@ -6,7 +6,7 @@ import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { outputOfActivity, partsOfFlow, placeOfActivity, sendsBefore } from '../../analysis/flows/flowTree.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
-import { servedCodes } from '../../model/codes.ts';
+import { servedCodes, spanCode } from '../../model/codes.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
@@ -85,7 +85,8 @@ export function describeNoFlows(trace: Trace, match: string | undefined): string
 function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
   const activities = partsOfFlow(trace, span).flatMap(({ item }) => (item.kind === 'span' ? [item.index] : []));
   const further = activities.slice(1).filter((each) => servedCodes.has(trace.spans.kind[each]!));
-  const failed = [span, ...further].findLast((each) => failureOfActivity(trace, each) !== null);
+  const operations = activities.filter((each) => trace.spans.kind[each] === spanCode.operation);
+  const failed = [...operations, span, ...further].findLast((each) => failureOfActivity(trace, each) !== null);
   const remarks = [
     describeResponse(trace, span),
     ...remarksOnFlow(trace, span),

@@ -131,7 +131,7 @@ export interface Step {
 /** A request, test, attempt of a job, handler, outgoing call or command. */
 export interface Activity {
   readonly name: string;
-  /** `request`, `test`, `job`, `message`, `rpc`, `event`, `poolTask`, `otelSpan`, `outgoing`, `command`, or `send` if no handler is known. */
+  /** `request`, `test`, `job`, `message`, `rpc`, `event`, `poolTask`, `operation`, `otelSpan`, `outgoing`, `command`, or `send` if no handler is known. */
   readonly kind: string;
   /** `succeeded`, `failed`, `skipped`, `unfinished` or `unknown`. */
   readonly outcome: string;

@@ -34,7 +34,10 @@ export type UncheckedReason =
   | 'cut'
   | 'noChange'
   | 'writingGet'
+  | 'batched'
+  | 'writingQuery'
   | 'onlyCalled'
+  | 'query'
   | 'onlyReads';
 
 const sign = ({ english }: TranslatableText): Reason => ({ text: english, outweighsSame: true, isDoubt: true });
@@ -98,12 +101,15 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
     ),
   ),
   writingGet: obstacle(translatableText('The route writes to a database, but requests with this HTTP method are not duplicated.')),
+  batched: obstacle(translatableText('Another operation of its batch has a race. Send this one alone to check it.')),
+  writingQuery: obstacle(translatableText('The query writes to a database, but only mutations are duplicated.')),
   onlyCalled: needless(translatableText('The route was called only by the handlers of other duplicated requests.')),
+  query: needless(translatableText('Queries only read, so they need no check.')),
   onlyReads: needless(translatableText('Requests with this HTTP method only read, so they are not duplicated.')),
 };
 
 export interface RouteVerdict {
-  /** `POST /articles/:slug/favorite` */
+  /** `POST /articles/:slug/favorite`, or an operation such as `mutation addItem` */
   readonly name: string;
   readonly verdict: 'race' | 'same' | 'not checked';
   /** Both are set if it was not checked. */

@@ -14,6 +14,7 @@ export type CopyName = (typeof copyNames)[number];
  * - `called`: a copy has sent a request that may write.
  * - `waited`: while a write was held, the other copy has not gone on.
  * - `completed`: all copies are answered.
+ * - `query`: its body asks only for queries of GraphQL, so it was sent once.
  * - The others say why a request was not copied, or why its trial was given up.
  */
 export const trialSteps = [
@@ -36,7 +37,7 @@ export const trialSteps = [
 export type TrialStep = (typeof trialSteps)[number];
 
 /** One of these is the last step of a trial, unless its process is killed. */
-export const trialEndings: readonly TrialStep[] = ['completed', 'upload', 'stream', 'unanswered', 'crashed', 'aborted'];
+export const trialEndings: readonly TrialStep[] = ['completed', 'upload', 'stream', 'unanswered', 'crashed', 'aborted', 'query'];
 
 /** The name of the diagnostics channel for a {@link TrialMessage}. */
 export const trialChannel = 'trace-concurrency:trial';

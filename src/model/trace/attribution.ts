@@ -21,7 +21,19 @@ export interface Claim {
   readonly span: SpanIndex;
 }
 
+export interface RecordedOperation {
+  readonly span: SpanIndex;
+  /** The request, job, test or operation in which it has run; −1 if there is none, or that has no record. */
+  readonly outer: SpanIndex;
+  /** The task that has started it; −1 if its work is not followed, as at level `watch`. */
+  readonly task: TaskIndex;
+  /** If the client of its request has asked for it: the route of that request, as an index into the strings. Otherwise −1. */
+  readonly route: number;
+}
+
 export interface Attribution {
+  /** In the order of their records. */
+  readonly operations: readonly RecordedOperation[];
   /** Those of one thread are in order of time. */
   readonly claims: readonly Claim[];
   /** By thread, then by the id under which observations refer to an activity. */

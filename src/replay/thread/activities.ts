@@ -1,12 +1,12 @@
 // Replays the activities of one thread: named intervals with an outcome, such as tests. They may overlap.
 
-import { activityCode, servedCodes } from '../../model/codes.ts';
+import { activityCode, ownerCodes, servedCodes } from '../../model/codes.ts';
 import { spanTraits } from '../../model/kinds/spanKinds.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 
-interface ActivitySpan extends ReplayedSpan {
+export interface ActivitySpan extends ReplayedSpan {
   readonly id: number;
   name: number;
   readonly activity: ReplayedActivity;
@@ -19,6 +19,8 @@ export class Activities {
   /** The number of starts and ends. */
   changes = 0;
   readonly #open = new Map<number, ActivitySpan>();
+  /** Only the kinds for which tasks work. */
+  readonly #owners = new Map<number, ActivitySpan>();
   /** Those that were seen open since the last gap. */
   #sinceGap: ActivitySpan[] = [];
   readonly #ignored = new Set<number>();
@@ -37,6 +39,7 @@ export class Activities {
     this.changes++;
     if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);
+    if (ownerCodes.has(kind)) this.#owners.set(id, span);
     this.#sinceGap.push(span);
   }
 
@@ -47,6 +50,11 @@ export class Activities {
 
   isIgnored(id: number): boolean {
     return this.#ignored.has(id);
+  }
+
+  /** Undefined unless it is a request, job, handler, test or operation with a record. */
+  spanOf(id: number): ActivitySpan | undefined {
+    return this.#owners.get(id);
   }
 
   /** Whether it is a request, job or handler that had started by `timeNs`, and has not ended. */

@@ -1,5 +1,6 @@
 // Replays which tasks of one thread work for which request or test.
 
+import { spanCode, taskCode } from '../../model/codes.ts';
 import type { ClaimKind } from '../../model/kinds/claimKinds.ts';
 import type { Claim } from '../../model/trace/attribution.ts';
 import type { Activities } from './activities.ts';
@@ -33,6 +34,21 @@ export class Claims {
     for (let task = stack.task, step = 0; task >= 0 && step < maxAncestors; task = tasks.parent[task], step++)
       if (activities.isServingSince(this.#last.get(tasks.parent[task]) ?? 0, tasks.createdNs[task])) return true;
     return false;
+  }
+
+  /** The id of the open activity that the running task or its nearest ancestor has started; 0 if there is none. */
+  findActivity({ stack, tasks }: ThreadTasks, activities: Activities): number {
+    let sinceNs = Number.POSITIVE_INFINITY;
+    for (let task = stack.task, step = 0; task >= 0 && step < maxAncestors; task = tasks.parent[task], step++) {
+      const span = activities.spanOf(this.#last.get(task) ?? 0);
+      // An operation is no longer on the stack of its task when the next one of a batch starts.
+      const isOwner = span !== undefined && span.kind !== spanCode.operation && Number.isNaN(span.endNs);
+      if (isOwner && span.startNs <= sinceNs) return span.id;
+      // A socket may serve others than the activity that has opened it.
+      if (tasks.kind[task] === taskCode.io && tasks.createEvent[task] < 0) return 0;
+      sinceNs = tasks.createdNs[task];
+    }
+    return 0;
   }
 
   /** `spans`: by the ids of their activities. O(claims). */

@@ -46,6 +46,7 @@ import { Levels, throttledNote } from './levels.ts';
 import { LoopUtilization } from './loopUtilization.ts';
 import { NodeFacts } from './nodeFacts.ts';
 import { decodeObservation } from './observations.ts';
+import { Operations } from './operations.ts';
 import { Pauses } from './pauses.ts';
 import { Reactions } from './reactions.ts';
 import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
@@ -139,6 +140,7 @@ export class ThreadReplay implements Records {
   /** The times in which a synchronous call has waited for a child process. */
   readonly syncChildren: TimeRange[] = [];
   readonly activities: Activities = new Activities();
+  readonly operations: Operations = new Operations(this.activities);
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
   readonly messages: MessageOperationsBuilder;
@@ -696,13 +698,18 @@ export class ThreadReplay implements Records {
   activityStart(time: number, id: number, kind: number, name: string): void {
     this.state.nowNs = time;
     this.activities.start(time, id, kind, this.state.texts.intern(name), kind === spanCode.outgoing ? this.state.stack.task : -1);
-    if (ownerCodes.has(kind) && !this.levels.isWatching && this.#observations !== undefined)
-      this.claims.add('start', this.state.stack.task, id);
+    const task = !this.levels.isWatching && this.#observations !== undefined ? this.state.stack.task : -1;
+    const findOuter = (): number => (task < 0 ? 0 : this.claims.findActivity(this.state, this.activities));
+    const isInner = kind === spanCode.operation && this.operations.start(id, task, findOuter);
+    if (ownerCodes.has(kind) && !isInner) this.claims.add('start', task, id);
   }
 
   lateActivityStart(time: number, id: number, kind: number, name: string, startedAgo: number): void {
     this.state.nowNs = time;
-    this.activities.start(Math.max(this.header?.startNs ?? 0, time - startedAgo), id, kind, this.state.texts.intern(name));
+    const nameIndex = this.state.texts.intern(name);
+    this.activities.start(Math.max(this.header?.startNs ?? 0, time - startedAgo), id, kind, nameIndex);
+    if (kind === spanCode.operation) this.operations.start(id, -1, () => 0);
+    else this.operations.noteRecord(id, nameIndex);
   }
 
   activityStatus(id: number, status: number): void {
@@ -721,6 +728,7 @@ export class ThreadReplay implements Records {
       source: this.#ids.sourceOf(site),
       ...this.#resultOf(detail, status),
     });
+    this.operations.noteRecord(id, texts.intern(name));
   }
 
   #resultOf(detail: string, status: number): Pick<ReplayedActivity, 'detail' | 'status'> {
@@ -766,6 +774,7 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'callTakes' && this.claims.isInActivity(this.state, this.activities))
       this.activities.ignore(observation.activity);
     if (observation?.kind === 'callTakes') return;
+    if (observation?.kind === 'operationOpened') this.operations.announce(observation);
     if (observation?.kind === 'handoffReceived' && this.activities.isIgnored(observation.activity)) return;
     if (observation !== null && isHandoffFact(observation))
       this.messages.handoff(observation, (side) => this.#event(time, eventCode[side], '', transportCode.broker, observation.source));

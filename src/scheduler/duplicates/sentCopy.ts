@@ -3,6 +3,7 @@
 import type { ClientRequest, IncomingMessage, RequestOptions, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream';
+import { hasErrors } from './graphqlBodies.ts';
 import { after } from './realTimers.ts';
 
 /** `stream`: the answer has started, but is too large or too slow to be kept. `unanswered`: it has not started in time. */
@@ -49,9 +50,10 @@ export class SentCopy {
     this.ending = new Promise((resolve) => this.#keepAnswer(resolve));
   }
 
-  /** Infinite without an answer. */
-  get status(): number {
-    return this.#answer?.statusCode ?? Number.POSITIVE_INFINITY;
+  /** Infinite without an answer. A result of GraphQL with errors counts as 400, and so does a batch of tRPC with some. */
+  get effectiveStatus(): number {
+    const status = this.#answer?.statusCode ?? Number.POSITIVE_INFINITY;
+    return status === 207 || (status === 200 && hasErrors(Buffer.concat(this.#chunks))) ? 400 : status;
   }
 
   /** Sends the rest of the body, and the trailers. Call it when the original request has ended. */

@@ -11,6 +11,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { CopyName, TrialStep } from '../../model/schedule/trials.ts';
 import { publish } from './copyContext.ts';
 import type { Entrance } from './entrance.ts';
+import { asksOnlyForQueries } from './graphqlBodies.ts';
 import type { Meeting } from './meeting.ts';
 import { after } from './realTimers.ts';
 import { type Ending, SentCopy } from './sentCopy.ts';
@@ -51,7 +52,10 @@ export class Trial {
     publish({ step: 'relayed', trial: this.#id, response });
     response.once('close', () => this.end('aborted'));
     try {
-      this.end((await this.#readBody()) ? await this.#sendThreeTimes() : await this.#passUploadOn());
+      const isWhole = await this.#readBody();
+      if (!isWhole) this.end(await this.#passUploadOn());
+      else if (asksOnlyForQueries(Buffer.concat(this.#body))) await this.#passQueryOn();
+      else this.end(await this.#sendThreeTimes());
       await this.#answerClient();
     } catch {
       response.destroy();
@@ -96,6 +100,13 @@ export class Trial {
     if (request.readableEnded) copy.end();
     else request.once('end', () => copy.end());
     return 'upload';
+  }
+
+  /** The trial ends first, so that a mutation that arrives meanwhile gets its own. */
+  async #passQueryOn(): Promise<void> {
+    this.end('query');
+    const [copy] = (await this.#open(['first'])) as [SentCopy];
+    copy.end(Buffer.concat(this.#body));
   }
 
   async #sendThreeTimes(): Promise<Ending> {
@@ -155,9 +166,11 @@ export class Trial {
  * with that status it gets the last, because a token in an earlier one may be revoked by now. `copies`: in the order of their answers.
  */
 function chooseAnswer(copies: readonly SentCopy[]): SentCopy {
-  const classOf = ({ status }: SentCopy): number => Math.floor(status / 100);
+  const statuses = new Map(copies.map((copy) => [copy, copy.effectiveStatus]));
+  const statusOf = (copy: SentCopy): number => statuses.get(copy)!;
+  const classOf = (copy: SentCopy): number => Math.floor(statusOf(copy) / 100);
   const bestClass = Math.min(...copies.map(classOf));
   const best = copies.filter((copy) => classOf(copy) === bestClass);
-  const expected = best.find(({ status }) => status !== copies.at(-1)!.status) ?? best[0]!;
-  return copies.findLast(({ status }) => status === expected.status)!;
+  const expected = best.find((copy) => statusOf(copy) !== statusOf(copies.at(-1)!)) ?? best[0]!;
+  return copies.findLast((copy) => statusOf(copy) === statusOf(expected))!;
 }

@@ -261,6 +261,11 @@ export class Recorder extends TaskRecorder {
     return { id, kind: code, name: short };
   }
 
+  /** Whether the activity with this id has a record of its start, and none of its end. */
+  isOpen(activity: number): boolean {
+    return this.#segments.writer.isOpen(activity);
+  }
+
   /** To be called once for each activity. */
   endActivity(activity: Activity, result: ActivityResult): void {
     if (result.outcome !== 'succeeded') this.beforeFailure(activity, result.outcome);

@@ -121,6 +121,10 @@ export class ResumableWriter extends RecordWriter {
     });
   }
 
+  isOpen(activity: number): boolean {
+    return this.#openActivities.has(activity);
+  }
+
   override activityStart(time: number, id: number, kind: number, name: string): void {
     super.activityStart(time, id, kind, name);
     this.#openActivities.set(id, { kind, name, startNs: time, status: 0 });

@@ -321,15 +321,15 @@ const { enterWith, getStore } = AsyncLocalStorage.prototype;
 
 export const currentAsyncId: () => number = executionAsyncId;
 
-export interface Context {
-  enter(id: number): void;
-  read(): number | undefined;
+export interface Context<Value = number> {
+  enter(id: Value): void;
+  read(): Value | undefined;
 }
 
-/** A number that follows the async context. Undefined if Node.js would enable hooks for it: only that kind of storage has `_enable`. */
-export function createContext(): Context | undefined {
+/** A value that follows the async context. Undefined if Node.js would enable hooks for it: only that kind of storage has `_enable`. */
+export function createContext<Value = number>(): Context<Value> | undefined {
   if ('_enable' in AsyncLocalStorage.prototype) return undefined;
-  const storage = new AsyncLocalStorage<number>();
+  const storage = new AsyncLocalStorage<Value>();
   return { enter: enterWith.bind(storage), read: getStore.bind(storage) };
 }
 

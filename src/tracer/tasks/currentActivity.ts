@@ -11,6 +11,8 @@ export class CurrentActivity {
   #lastId = 0;
   /** The callback in which it has, or a later one that is known to keep its context. */
   #ownCallback = 0;
+  /** The last activity that has started without a record. */
+  lastOmittedId = 0;
 
   get followsContext(): boolean {
     return this.#context !== undefined;
@@ -71,5 +73,6 @@ export const currentActivity: CurrentActivity = new CurrentActivity();
 /** From here on, the running code works for the activity with this id. At level `full`, the record of its start says so, if it has one. */
 export function claim(recorder: Recorder, id: number, hasStartRecord: boolean): void {
   currentActivity.enter(id);
+  if (!hasStartRecord) currentActivity.lastOmittedId = id;
   if (recorder.hasFullDetail && !hasStartRecord) recorder.observe('claim', 0, { activity: id, claim: 'start' });
 }

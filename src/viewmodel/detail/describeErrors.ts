@@ -3,7 +3,7 @@
 import { errorBehind } from '../../analysis/errors/errorBehind.ts';
 import { causesOfError, type ErrorLine, errorTextWithTable, pathOfError } from '../../analysis/errors/errorPath.ts';
 import { errorsOfActivity, errorsOfTask, errorText, type RecordedError, rejectionOf } from '../../analysis/errors/recordedErrors.ts';
-import { servedCodes } from '../../model/codes.ts';
+import { servedCodes, spanCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -25,7 +25,7 @@ export function errorCaption(trace: Trace, span: SpanIndex): string {
 
 /** The first lines about a request: its error with the lines that this has passed, and then its other errors. */
 export function errorLead(trace: Trace, span: SpanIndex): Phrase[][] {
-  if (!servedCodes.has(trace.spans.kind[span])) return [];
+  if (!canHaveError(trace, span)) return [];
   const error = errorOfServed(trace, span);
   const others = errorsOfActivity(trace, span).filter((each) => each !== error);
   return [
@@ -41,7 +41,11 @@ export function errorFactsOfTask(trace: Trace, task: TaskIndex): Detail['facts']
 }
 
 function errorOfServed(trace: Trace, span: SpanIndex): RecordedError | null {
-  return servedCodes.has(trace.spans.kind[span]) ? errorBehind(trace, span) : null;
+  return canHaveError(trace, span) ? errorBehind(trace, span) : null;
+}
+
+function canHaveError({ spans }: Trace, span: SpanIndex): boolean {
+  return servedCodes.has(spans.kind[span]) || spans.kind[span] === spanCode.operation;
 }
 
 function errorPhrases(trace: Trace, { facts, thrownAt }: RecordedError): Phrase[] {

@@ -1,11 +1,12 @@
 // Words how many requests, jobs or handlers have failed, and how.
 
-import { activityCode, servedCodes, spanCode } from '../../../model/codes.ts';
+import { activityCode, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { spanKinds } from '../../../model/vocabulary.ts';
 import { omittedActivities } from '../../activities/omittedRequests.ts';
+import { innerOperations } from '../../activities/operations.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { lastAttemptOf } from '../../attribution/handoffs.ts';
 import { errorTextWithTable } from '../../errors/errorPath.ts';
@@ -71,9 +72,7 @@ function describeFailure(subject: TextValue, code: string, error: TextValue | nu
 }
 
 const totalsByName = oncePerTrace((trace) => {
-  const served = activitiesOf(trace)
-    .flat()
-    .filter((span) => servedCodes.has(trace.spans.kind[span]));
+  const served = [...activitiesOf(trace).flat(), ...innerOperations(trace)];
   const byName = Map.groupBy(served, (span) => `${trace.spans.kind[span]} ${trace.spans.name[span]}`);
   return new Map(Array.from(byName, ([key, own]) => [key, countOf(trace, own)]));
 });
@@ -87,6 +86,7 @@ function describeSubject(trace: Trace, alike: readonly Failure[]): TextValue {
   const names = new Set(spans.map((span) => nameOf(trace, span))).size;
   if (names > 1 && kind === spanCode.request)
     return translatableText('{0} requests to {1} routes, such as {2},', count, { count: names }, name);
+  if (names > 1 && kind === spanCode.operation) return translatableText('{0} operations, such as the {1},', count, name);
   if (names > 1) return translatableText('{0} handlers, such as the one for {1},', count, name);
 
   const plural = pluralOf(kind, name);
@@ -100,10 +100,12 @@ function describeSubject(trace: Trace, alike: readonly Failure[]): TextValue {
 
 function singularOf(kind: number, name: string): TextValue {
   if (kind === spanCode.request) return name;
+  if (kind === spanCode.operation) return translatableText('The {0}', name);
   return kind === spanCode.job ? translatableText('The job {0}', name) : translatableText('The handler of {0}', name);
 }
 
 function pluralOf(kind: number, name: string): TextValue {
   if (kind === spanCode.request) return name;
+  if (kind === spanCode.operation) return translatableText('calls of the {0}', name);
   return kind === spanCode.job ? translatableText('jobs {0}', name) : translatableText('handlers of {0}', name);
 }

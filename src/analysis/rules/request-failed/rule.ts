@@ -1,4 +1,4 @@
-// The rule `request-failed`: requests that got a status of 500 or above or lost their response to an error, and failed jobs and handlers.
+// The rule `request-failed`: requests that got a status of 500 or above or lost their response to an error, and failed operations, jobs and handlers.
 
 import { activityCode, spanCode } from '../../../model/codes.ts';
 import { droppedErrorsNote } from '../../../model/kinds/errorSteps.ts';
@@ -23,6 +23,7 @@ export const requestFailed: Rule = {
   question: 'Why did this request or job fail?',
   help: [
     'A server responded with a status of 500 or above, or closed the connection after an error. The finding has the class, code and message of the error, and is at the line that threw it. Its related locations show the causes, and the calls through which the error propagated. A status below 500 is no finding.',
+    'An [operation](docs/guides/jobs-and-flows.md#operations) of GraphQL, a procedure of tRPC or a tool of the AI SDK has failed if its framework got an error, also behind the status 200. A mistake of the client, such as bad input, is no finding.',
     'An attempt of a job, or the handler of a message, remote call, socket event or pool task, has failed if it threw or reported an error to its library. The last attempt of a job is a warning. An attempt that is retried is information.',
     'In a request, an error counts only if your code left it to the framework, or if the code that caught it set the status. Otherwise the finding says that no error is known. It is then at the handler, and lists the commands that failed and the errors that were handled during the request. These may or may not be the cause.',
     'Errors from one line are one finding if they have the same class, code and status, and their messages differ only in ids and numbers. A line has at most five findings, and the last of them counts all rarer errors. If a request failed right after its call to another traced server had failed, the finding shows the first error, and lists the calling request as a related location.',
@@ -116,7 +117,9 @@ function isProvoked(trace: Trace, span: SpanIndex): boolean {
 }
 
 function locationOf(trace: Trace, { span, error }: Failure): SourceLocation | null {
-  return sourceLocation(trace, error?.thrownAt ?? handlerOf(trace, span));
+  // The executor of GraphQL creates errors of its own, as for a null in a field that must have a value.
+  const isOfFramework = error?.thrownAt === 0 && trace.spans.kind[span] === spanCode.operation;
+  return sourceLocation(trace, error === null || isOfFramework ? handlerOf(trace, span) : error.thrownAt);
 }
 
 function describeFailedCall({ failedCall }: Failure): Finding['related'] {

@@ -11,7 +11,7 @@ import { isCall } from '../../abandoned/taskFacts.ts';
 import { findAncestor } from '../../ancestors.ts';
 import { sourceOfCommand } from '../../attribution/commandCalls.ts';
 import { commandsOf } from '../../attribution/commandFacts.ts';
-import { tasksOfActivity } from '../../attribution/owners.ts';
+import { tasksWithin } from '../../attribution/operationWork.ts';
 import { startsOf } from '../../attribution/startedSpans.ts';
 import { errorTextWithTable } from '../../errors/errorPath.ts';
 import { errorsOfActivity, requestArrivedAt } from '../../errors/recordedErrors.ts';
@@ -30,7 +30,7 @@ const failedCommands = oncePerTrace((trace) => {
 export function handlerOf(trace: Trace, request: SpanIndex): SourceIndex {
   const { spans, tasks, waits } = trace;
   if (spans.source[request] !== 0) return spans.source[request];
-  const calls = new Set([...tasksOfActivity(trace, request)].filter((task) => isCall(trace, task)));
+  const calls = new Set([...tasksWithin(trace, request)].filter((task) => isCall(trace, task)));
   const isMiddleware = (call: TaskIndex): boolean =>
     [...waitsOf(trace, call)].some((wait) => factsAt(trace, waits.source[wait]).awaitedName === 'next');
   const isCalledByFramework = (call: TaskIndex): boolean => {

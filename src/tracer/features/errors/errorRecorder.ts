@@ -86,6 +86,14 @@ export class ErrorRecorder {
     return described.id;
   }
 
+  /** No later failure writes the message of this error or of its causes. */
+  withhold(error: unknown): void {
+    for (const link of chainOf(error)) {
+      const known = this.#find(link);
+      if (known !== undefined) known.isWritten = true;
+    }
+  }
+
   /** Writes the message of an error that nothing has caught, if it has passed a probe. */
   writeIfKnown(error: unknown): void {
     const known = this.#find(error);

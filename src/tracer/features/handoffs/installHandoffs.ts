@@ -1,12 +1,16 @@
 // Records the jobs, messages and calls that the described libraries take from a send to a handler.
 
 import { describeMisfit, type FilePlace } from '../../loading/libraryFiles.ts';
-import type { Feature, Tracer } from '../../sources/feature.ts';
+import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { Handoffs } from './handoffs.ts';
 import { libraries } from './libraries/all.ts';
 import type { DescribedCode, Library } from './library.ts';
 import { libraryProbesOf, part } from './libraryProbes.ts';
 import { OtelSpans, openTelemetry } from './openTelemetry.ts';
+import { aiSdk } from './operations/aiSdk.ts';
+import { graphql } from './operations/graphql.ts';
+import { Operations } from './operations/operations.ts';
+import { trpc } from './operations/trpc.ts';
 import { settlementsOf } from './settlements.ts';
 
 /** The ids of the places are in cached edits, so they don't depend on the order in which a program loads its libraries. */
@@ -16,7 +20,7 @@ export const handoffs: Feature = {
   name: part,
   level: 'watch',
   start(tracer) {
-    const loaded: Handoffs[] = [];
+    const loaded: (Handoffs | Operations)[] = [];
     const load = (library: Library): Handoffs => {
       const ofLibrary = new Handoffs(tracer, library);
       loaded.push(ofLibrary);
@@ -25,6 +29,13 @@ export const handoffs: Feature = {
     };
     describe(tracer, openTelemetry, 0, () => new OtelSpans(tracer));
     for (const [at, library] of libraries.entries()) describe(tracer, library, (at + 1) * idsPerLibrary, () => load(library));
+    const loadOperations = shared(() => {
+      const operations = new Operations(tracer);
+      loaded.push(operations);
+      return operations;
+    });
+    for (const [at, framework] of [graphql, trpc, aiSdk].entries())
+      describe(tracer, framework, (libraries.length + at + 1) * idsPerLibrary, () => loadOperations(tracer));
     return {
       afterActivity: () => loaded.length > 0 && loaded.map((each) => each.checkOpen(false)).includes(true),
       beforeEnd() {
