@@ -25,6 +25,7 @@ const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureOtherNodes()).map(([major, path]) => [`NODE_${major}`, path])),
   loaders: () => tools('loaders'),
   frameworks: () => tools('frameworks'),
+  operations: () => ['operations', 'graphql16'].forEach(tools),
   libraries: () => tools('libraries'),
   mappers: () => {
     tools('mappers');

@@ -33,7 +33,7 @@ const tiers = {
       {
         name: 'integration/packages',
         workers: 2,
-        needs: ['loaders', 'frameworks', 'libraries', 'mappers', 'runners', 'redis', 'postgres'],
+        needs: ['loaders', 'frameworks', 'operations', 'libraries', 'mappers', 'runners', 'redis', 'postgres'],
       },
       { name: 'integration/brokers', workers: 1, needs: ['redis', 'postgres', 'brokers'] },
       { name: 'integration/nodes', workers: 2, needs: [], env: { TEST_OTHER_NODES: 'true' } },

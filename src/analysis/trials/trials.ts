@@ -18,6 +18,8 @@ export interface Copy {
   readonly requests: readonly SpanIndex[];
   /** 0 without an answer. An operation that has failed counts as 500, and one that was refused as 400. */
   readonly status: number;
+  /** The one that it has really got. */
+  readonly sentStatus: number;
   /** Those of all its requests, in the order of sending. */
   readonly accesses: readonly RowAccess[];
   /** Those of them that have had an effect. */
@@ -70,6 +72,7 @@ function readTrial(trace: Trace, steps: readonly Step[]): Trial {
   const [first, second, repetition] = copyNames.map((name, at) => ({
     requests: requests[at],
     status: requests[at].length === 0 ? 0 : effectiveStatusOf(trace, requests[at][0]),
+    sentStatus: requests[at].length === 0 ? 0 : trace.spans.status[requests[at][0]],
     accesses: byCopy[at],
     changes: byCopy[at].filter(hasEffect).slice(0, maxChanges),
     callCount: stepsOf(name, 'called').length,

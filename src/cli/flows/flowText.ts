@@ -1,5 +1,6 @@
 // Prints flows: as a list with a line for each, and as trees.
 
+import { routeOfRequest } from '../../analysis/activities/operations.ts';
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
@@ -111,8 +112,10 @@ function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains:
   const hasOwnWait = wait !== null && (send === undefined || handlersOfSend(trace, send)[0] !== span);
   const output = outputOfActivity(trace, span);
   const failure = describeFailure(trace, span, style);
+  const route = routeOfRequest(trace, span);
   const remarks = [
     part.basis === 'presumed' ? 'presumed' : '',
+    route === trace.strings[trace.spans.name[span]!] ? '' : route,
     isFirst ? describeResponse(trace, span) : '',
     hasOwnWait ? describeQueueWait(trace, wait) : '',
     failure || describeCutOff(trace, span),

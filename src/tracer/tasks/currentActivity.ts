@@ -36,6 +36,13 @@ export class CurrentActivity {
     return this.idOfCall(currentAsyncId());
   }
 
+  /** As {@link ownId}, but 0 in a callback that may serve others too, whose context stays as it is. */
+  get certainId(): number {
+    const callback = currentAsyncId();
+    const isOwn = callback === 0 || callback === this.#ownCallback || isInOwnContext();
+    return isOwn ? Math.max(0, this.contextId) : 0;
+  }
+
   /** What the async context says. 0 or less if there is none, or it is unknown. */
   get contextId(): number {
     if (this.#lastId === 0) return 0;

@@ -1,8 +1,8 @@
 // Plants random secrets wherever a program can have one, and looks for them in everything that the product writes.
 
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync, zstdDecompressSync } from 'node:zlib';
+import { contentOf } from '../../support/contentOf.ts';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { packRun } from '../../../src/host/traces/packRun.ts';
@@ -111,19 +111,6 @@ function makeProject(): string {
 
 function runWithSecrets(folder: string, words: string): Promise<{ readonly stdout: string; readonly stderr: string }> {
   return start(folder, 'sh', ['-c', `${variables} ${words.replace(/\bcli\b/, `"${process.execPath}" "${commandLine}"`)}`]).ended;
-}
-
-/** With all that is compressed or in Base64 within it. A folder has the contents of all its files. */
-function contentOf(path: string): string {
-  if (statSync(path).isDirectory()) return readdirSync(path).reduce((all, name) => all + contentOf(join(path, name)), '');
-  const bytes = readFileSync(path);
-  const embedded = [...bytes.toString('latin1').matchAll(/[A-Za-z\d+/]{200,}/g)].map(([digits]) => Buffer.from(digits, 'base64'));
-  return [bytes, ...embedded].map((part) => decompress(part).toString('latin1')).join('\n');
-}
-
-function decompress(bytes: Buffer): Buffer {
-  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return gunzipSync(bytes);
-  return bytes.subarray(0, 4).toString('hex') === '28b52ffd' ? zstdDecompressSync(bytes) : bytes;
 }
 
 /** A secret that was cut counts too. */

@@ -153,6 +153,7 @@ const inOtherTests = {
   'e2e/recording/watch.test.ts': ['omittedRequests'],
   'e2e/backends/handoffs.test.ts': ['handoffSent', 'handoffReceived', 'handlerReturned', 'handlerFailed', 'omittedHandlers'],
   'integration/brokers/aroundHandlers.test.ts': ['otelSpanStarted', 'callTakes'],
+  'integration/packages/operations.test.ts': ['operationOpened', 'omittedOperations'],
   'integration/brokers/outcomes.test.ts': ['batchItemEnded'],
   'integration/brokers/flows.test.ts': ['handoffSettled', 'handlerExpired', 'handoffWritten'],
   'integration/packages/failedTests.test.ts': [

@@ -6,7 +6,7 @@ import { statementName } from '../../databases/describeCommands.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { type Harm, isFailure } from '../../trials/findHarm.ts';
 import { judgementsOf } from '../../trials/judgeTrial.ts';
-import { routeOf, type Trial } from '../../trials/trials.ts';
+import { type Copy, routeOf, type Trial } from '../../trials/trials.ts';
 
 /** `usual`: the message that the race would have in any other run. */
 export function messageOfTrial(trace: Trace, trial: Trial, race: RowRace, usual: TranslatableText): TranslatableText {
@@ -21,8 +21,8 @@ export function messageOfTrial(trace: Trace, trial: Trial, race: RowRace, usual:
 }
 
 function describeOutcomes({ first, second, repetition }: Trial, { kind, write, otherWrite }: Harm): TranslatableText {
-  const atOnce = [first.status, second.status].sort((a, b) => (a || Infinity) - (b || Infinity));
-  const statuses = [...atOnce, repetition.status].map((status) => (status === 0 ? translatableText('no response') : String(status)));
+  const atOnce = [first, second].sort((a, b) => (a.status || Infinity) - (b.status || Infinity));
+  const statuses = [...atOnce, repetition].map(describeStatus);
   // The failure of a copy can have taken the repetition with it.
   if (kind === 'failed' && isFailure(repetition))
     return translatableText('Two concurrent requests returned {0} and {1}.', ...statuses.slice(0, 2));
@@ -55,6 +55,11 @@ function describeOutcomes({ first, second, repetition }: Trial, { kind, write, o
     'Two concurrent requests returned {0} and {1}, and each made the change. A third, sent later, returned {2} and did not make it.',
     ...statuses,
   );
+}
+
+function describeStatus({ status, sentStatus }: Copy): TranslatableText | string {
+  if (status === 0) return translatableText('no response');
+  return status === sentStatus ? String(status) : translatableText('{0} with an error', String(sentStatus));
 }
 
 function describeCause(trace: Trace, { read, write }: Harm): TranslatableText {

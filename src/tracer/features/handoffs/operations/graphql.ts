@@ -1,7 +1,6 @@
 // The operations of GraphQL. Apollo Server, NestJS and Mercurius run them with graphql-js, Yoga with the executor of graphql-tools, and
 // Mercurius its compiled ones itself. The channels of graphql-js 17 are of no use, because a subscriber makes it add promise reactions.
 
-import { currentActivity } from '../../../tasks/currentActivity.ts';
 import type { DescribedCode, Point } from '../library.ts';
 import { endWithErrors } from './graphqlErrors.ts';
 import type { OperationStart } from './operation.ts';
@@ -134,9 +133,9 @@ function importedCall(name: string): RegExp {
   return new RegExp(`(?:0,\\w+\\.)?${name}`);
 }
 
-/** Outside of a request, a tool is checking the program's own documents. */
+/** Outside of a server, a tool is checking the program's own documents. */
 function refuseDocument(operations: Operations, error: unknown, code: string): void {
-  if (error !== undefined && currentActivity.ownId > 0) operations.refuse(invalid, error, code);
+  if (error !== undefined && operations.isInServer) operations.refuse(invalid, error, code);
 }
 
 function describe(operations: Operations, { operation, fragments }: Execution): OperationStart {

@@ -49,7 +49,7 @@ export class Operation {
     this.#start = start;
     this.#id = ++recorder.lastActivity;
     this.#startNs = recorder.now();
-    this.#ownerId = Math.max(0, currentActivity.ownId);
+    this.#ownerId = currentActivity.certainId;
     this.#previous = previous;
     const isNested = previous !== undefined && previous.#ownerId === this.#ownerId && recorder.isOpen(previous.#id);
     this.#outerId = isNested ? previous.#id : this.#ownerId;

@@ -44,6 +44,11 @@ export class Operations {
     };
   }
 
+  /** Whether the thread has received a request or a job. */
+  get isInServer(): boolean {
+    return this.#context.errors.isServer;
+  }
+
   /** For a name that the server defines, such as that of a field or a procedure. It is masked like the name of a queue. */
   serverName(name: unknown): string {
     return this.#serverNames.nameOf(typeof name === 'string' ? name : '');
