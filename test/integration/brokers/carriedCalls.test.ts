@@ -19,15 +19,14 @@ async function recordProgram(name: string) {
   return { ...ending, file: ending.trace, trace: loadTrace(ending.trace).trace };
 }
 
-it('a call of Connect is one request in the flow of its caller, with the code that its client gets', { timeout: 120_000 }, async () => {
+it('a call of Connect is one operation in the flow of its caller, with the code that its client gets', { timeout: 120_000 }, async () => {
   const { trace, stdout, file } = await recordProgram('connect.mjs');
   expect(JSON.parse(stdout)).toEqual(Array(4).fill(['', 'Internal', 'NotFound', 'Unavailable']).flat());
-  expect(describeActivities(trace, 'request')).toEqual({
-    'GET /order 200 succeeded': 1,
-    'POST /shop.v1.Stock/Reserve 200 succeeded': 4,
-    'POST /shop.v1.Stock/Crash INTERNAL failed': 4,
-    'POST /shop.v1.Stock/Find NOT_FOUND succeeded': 4,
-    'POST /shop.v1.Stock/Watch UNAVAILABLE failed': 4,
+  expect(describeActivities(trace, 'operation')).toEqual({
+    'rpc Stock/Reserve succeeded': 4,
+    'rpc Stock/Crash failed': 4,
+    'rpc Stock/Find ConnectError [NOT_FOUND] succeeded': 4,
+    'rpc Stock/Watch failed': 4,
   });
   expect(flowsOf(trace)).toHaveLength(1);
   const errors = findFailures(trace).map(({ error }) => error?.facts.text);

@@ -1,12 +1,17 @@
 // Records the jobs, messages and calls that the described libraries take from a send to a handler.
 
+import { connect } from './operations/connect.ts';
 import { describeMisfit, type FilePlace } from '../../loading/libraryFiles.ts';
-import type { Feature, Tracer } from '../../sources/feature.ts';
+import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { Handoffs } from './handoffs.ts';
 import { libraries } from './libraries/all.ts';
 import type { DescribedCode, Library } from './library.ts';
 import { libraryProbesOf, part } from './libraryProbes.ts';
 import { OtelSpans, openTelemetry } from './openTelemetry.ts';
+import { aiSdk } from './operations/aiSdk.ts';
+import { graphql } from './operations/graphql.ts';
+import { Operations } from './operations/operations.ts';
+import { trpc } from './operations/trpc.ts';
 import { settlementsOf } from './settlements.ts';
 import { undescribedPackages } from './undescribed.ts';
 import { SocketMessages, webSocketTraits } from './webSocketMessages.ts';
@@ -18,7 +23,7 @@ export const handoffs: Feature = {
   name: part,
   level: 'watch',
   start(tracer) {
-    const loaded: Handoffs[] = [];
+    const loaded: (Handoffs | Operations)[] = [];
     const load = (library: Omit<Library, 'packages' | 'points'>): Handoffs => {
       const ofLibrary = new Handoffs(tracer, library);
       loaded.push(ofLibrary);
@@ -27,6 +32,13 @@ export const handoffs: Feature = {
     };
     describe(tracer, openTelemetry, 0, () => new OtelSpans(tracer));
     for (const [at, library] of libraries.entries()) describe(tracer, library, (at + 1) * idsPerLibrary, () => load(library));
+    const loadOperations = shared(() => {
+      const operations = new Operations(tracer);
+      loaded.push(operations);
+      return operations;
+    });
+    for (const [at, framework] of [graphql, trpc, aiSdk, connect].entries())
+      describe(tracer, framework, (libraries.length + at + 1) * idsPerLibrary, () => loadOperations(tracer));
     tracer.loading?.libraries.noteLoadsOf(undescribedPackages);
     let webSockets: SocketMessages | undefined;
     return {
