@@ -56,12 +56,15 @@ function followServers(recorder: Recorder): void {
 
 function followClients(): Listening {
   const calls = new SafeWeakMap<object, HttpCall>();
-  /** By socket: the last call of undici, which reports its calls itself, and opens the stream of each right after its header. */
-  const ofUndici = new SafeWeakMap<object, HttpCall>();
-  const undiciCallOf = ({ session }: Http2Stream): HttpCall | undefined =>
-    session && ofUndici.get(getSymbolProperty(session, 'socket') as object);
+  /** By socket of undici, which reports its calls itself: the call whose stream it opens next, or null. */
+  const ofUndici = new SafeWeakMap<object, HttpCall | null>();
+  const takeUndiciCall = (stream: Http2Stream): HttpCall | undefined => {
+    const call = ofUndici.get(socketOf(stream)) ?? undefined;
+    if (call !== undefined) ofUndici.set(socketOf(stream), null);
+    return call;
+  };
   on('client.stream.created', (stream, headers) => {
-    if (describedPeers.has(stream.session!) || undiciCallOf(stream) !== undefined || !isExchange(stream, headers)) return;
+    if (describedPeers.has(stream.session!) || ofUndici.has(socketOf(stream)) || !isExchange(stream, headers)) return;
     const call = describeCall(stream, headers);
     calls.set(stream, call);
     topicOf('callCreated').publish(call);
@@ -69,7 +72,7 @@ function followClients(): Listening {
     if (!stream.pending) publishStart(call);
   });
   on('client.stream.start', (stream, headers) => {
-    const call = isExchange(stream, headers) ? (calls.get(stream) ?? undiciCallOf(stream)) : undefined;
+    const call = isExchange(stream, headers) ? (calls.get(stream) ?? takeUndiciCall(stream)) : undefined;
     if (call !== undefined) publishStart(call);
   });
   on('client.stream.finish', (stream, headers) => {
@@ -85,7 +88,17 @@ function followClients(): Listening {
     const error = dataProperty(dataProperty(stream, '_readableState'), 'errored');
     topicOf('callEnded').publish(call, isComplete ? undefined : (dataProperty(error, 'cause') ?? error ?? null));
   });
-  return { callSent: (call) => call.client === 'undici' && call.socket && ofUndici.set(call.socket, call) };
+  return {
+    callSent(call) {
+      const { client, socket } = call;
+      // Only a connection of HTTP/1 has a parser.
+      if (client === 'undici' && socket && !getSymbolProperty(socket, 'parser')) ofUndici.set(socket, call);
+    },
+  };
+}
+
+function socketOf({ session }: Http2Stream): object {
+  return getSymbolProperty(session!, 'socket') as object;
 }
 
 function publishStart(call: HttpCall): void {

@@ -3,7 +3,7 @@
 // The classes of ws are recognized by their methods, and not by their files, because servers often ship a minified copy of it.
 
 import { subscribe } from '../base/guard.ts';
-import { getOwnPropertyDescriptor, getPrototypeOf, SafeWeakMap, SafeWeakSet } from '../base/intrinsics.ts';
+import { getOwnPropertyDescriptor, getPrototypeOf, isProxy, SafeWeakMap, SafeWeakSet } from '../base/intrinsics.ts';
 import { type Observer, observe, observeSubclass } from '../base/patch.ts';
 import { dataProperty, definerOf, isObject } from '../base/properties.ts';
 import type { Feature } from './feature.ts';
@@ -110,24 +110,31 @@ function observeSenders(prototype: object): void {
 
 function listenerOfWs(webSocket: object): unknown {
   const listeners = dataProperty(dataProperty(webSocket, '_events'), 'message');
-  return Array.isArray(listeners) ? listeners[0] : listeners;
+  const first: unknown = Array.isArray(listeners) ? listeners[0] : listeners;
+  // `once` wraps its listener.
+  const wrapped = isObject(first) && !isProxy(first) ? getOwnPropertyDescriptor(first, 'listener')?.value : undefined;
+  return wrapped ?? first;
 }
 
 function observeNodeClients(prototype: object): void {
   const onEvent: Observer<NodeWebSocket> = {
     raisesLimit: true,
     before(webSocket, { 0: event }) {
-      const { type, data } = event as MessageEvent;
+      const type = typeOf(event);
       if (type === 'open') topicOf('webSocketOpening').publish(webSocket, 'client', webSocket.url, webSocket.protocol);
-      if (type === 'message') topicOf('webSocketReceiving').publish(webSocket, data, null);
+      if (type === 'message') topicOf('webSocketReceiving').publish(webSocket, (event as MessageEvent).data, null);
     },
-    after: (_webSocket, { 0: event }) => (event as Event).type === 'message' && topicOf('webSocketReceived').publish(),
+    after: (_webSocket, { 0: event }) => typeOf(event) === 'message' && topicOf('webSocketReceived').publish(),
   };
   observeSubclass(name, prototype, 'dispatchEvent', onEvent as Observer);
   observe<NodeWebSocket>(name, prototype, 'send', {
     raisesLimit: true,
     before: (webSocket, args) => webSocket.readyState === open && topicOf('webSocketSending').publish(webSocket, args[0], true),
   });
+}
+
+function typeOf(event: unknown): string {
+  return !isProxy(event) && event instanceof Event ? event.type : '';
 }
 
 /** RFC 6455, section 4.2.2. */

@@ -1,6 +1,5 @@
 // Records the jobs, messages and calls that the described libraries take from a send to a handler.
 
-import { connect } from './operations/connect.ts';
 import { describeMisfit, type FilePlace } from '../../loading/libraryFiles.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { Handoffs } from './handoffs.ts';
@@ -9,6 +8,7 @@ import type { DescribedCode, Library } from './library.ts';
 import { libraryProbesOf, part } from './libraryProbes.ts';
 import { OtelSpans, openTelemetry } from './openTelemetry.ts';
 import { aiSdk } from './operations/aiSdk.ts';
+import { connect } from './operations/connect.ts';
 import { graphql } from './operations/graphql.ts';
 import { Operations } from './operations/operations.ts';
 import { trpc } from './operations/trpc.ts';

@@ -38,6 +38,9 @@ interface Arrival {
 
 export const webSocketTraits: LibraryTraits = { name: 'WebSocket', kind: 'event', hasOwnMessages: true };
 
+/** In Node.js 22, the client never reports its handshake. */
+const maxEarlySends = 1000;
+
 /** The message whose listeners are running. */
 let arrival: Arrival | undefined;
 
@@ -89,7 +92,7 @@ export class SocketMessages {
     connection.fragmentBytes = 0;
 
     const readId = (): Id | undefined => idOf(connection, side, number, bytes);
-    const awaitsId = connection.accept === undefined;
+    const awaitsId = connection.accept === undefined && number <= maxEarlySends;
     const sent = this.#handoffs.send({ channel, id: readId(), awaitsId, isUnique: true });
     if (awaitsId) connection.early.push(() => sent?.identify(readId()));
   }
@@ -100,6 +103,11 @@ export class SocketMessages {
     if (connection === undefined) return;
     const id = idOf(connection, connection.side === 'server' ? 'client' : 'server', ++connection.received, sizeOf(data));
     if (listener === undefined) return;
+    // A listener of an earlier message has emitted this one itself, or has thrown an error that something has caught.
+    const interrupted = takeObserver();
+    interrupted?.returned(undefined);
+    interrupted?.lost();
+
     const items = [{ channel: connection.channel, id, attempt: 1 }];
     const start = (): Handling => this.#handoffs.handle({ items, handler: connection.isQueued ? undefined : listener });
     arrival = { connection, start, observer: connection.isQueued ? undefined : observeListeners(this.#handoffs, start()) };
