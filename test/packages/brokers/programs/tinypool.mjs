@@ -11,7 +11,7 @@ export function resize(order) {
 // The main thread would print each line of a worker once more.
 if (process.__tinypool_state__?.isTinypoolWorker) console.log = (text) => writeSync(1, `${text}\n`);
 else {
-  const options = { filename: import.meta.url, name: 'resize', minThreads: 1, maxThreads: 1 };
+  const options = { filename: import.meta.url, name: 'resize', minThreads: 1, maxThreads: 1, env: process.env };
   const pools = ['worker_threads', 'child_process'].map((runtime) => new Tinypool({ ...options, runtime }));
   await takeOrders((order) => pools[order % 2].run(order)); // sends
   await Promise.all(pools.map((pool) => pool.destroy()));
