@@ -1,13 +1,23 @@
 // Decides whether a run is that of a server: whether clients that are not traced have set its pace.
 
-import { spanCode } from '../../model/codes.ts';
+import { spanCode, transportCode } from '../../model/codes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
+import { opensInMessages } from '../nodes/aboutMessages.ts';
 import { doPeersOutnumberClients } from '../nodes/peerRequests.ts';
 
 /** False for a cluster that such requests only set off. O(spans + messages). */
 export function servesClients(trace: Trace): boolean {
   return hasRequestsFromOutside(trace) && !doPeersOutnumberClients(trace);
+}
+
+/** Whether it has handled the messages of WebSockets whose clients are not traced, and is no cluster. O(spans + messages). */
+export function servesSockets(trace: Trace): boolean {
+  const { count, transport, send, receiveSocket } = trace.messages;
+  if (!Array.from(trace.spans.kind).includes(spanCode.event) || opensInMessages(trace)) return false;
+  for (let message = 0; message < count; message++)
+    if (transport[message] === transportCode.websocket && send[message] < 0 && receiveSocket[message] > 0) return true;
+  return false;
 }
 
 /** Whether a client that is not traced has sent one. A trace of another tool does not tell. */
@@ -34,7 +44,8 @@ function hasRequestsFromOutside({ header, spans, messages }: Trace): boolean {
 export function worksAfterRequests(trace: Trace): boolean {
   const { spans, tasks, header } = trace;
   let lastNs = 0;
-  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.request) lastNs = Math.max(lastNs, spans.endNs.at(span));
+  for (let span = 0; span < spans.count; span++)
+    if (spans.kind[span] === spanCode.request || spans.kind[span] === spanCode.event) lastNs = Math.max(lastNs, spans.endNs.at(span));
   if (2 * lastNs > header.durationNs) return false;
   let surplus = 0;
   for (let task = 0; task < tasks.count; task++) if (isUserCall(trace, task)) surplus += tasks.createdNs.at(task) > lastNs ? 1 : -1;

@@ -6,7 +6,7 @@ import { localMatchings, transportTraits } from '../../model/kinds/transports.ts
 import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { transports } from '../../model/vocabulary.ts';
-import { servesClients, worksAfterRequests } from '../activities/servers.ts';
+import { servesClients, servesSockets, worksAfterRequests } from '../activities/servers.ts';
 import { hasTests, testsOf } from '../activities/tests.ts';
 import { hasOnlySamples } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
@@ -27,7 +27,7 @@ export function endsArbitrarily(trace: Trace): boolean {
   if (hasOnlySamples(trace) && hasRequests()) return true;
   if (header.isRunning && hasListeningThread(trace)) return !hasTests(trace, thread);
   if (hasTests(trace, thread)) return false;
-  if (servesClients(trace) && !worksAfterRequests(trace)) return true;
+  if ((servesClients(trace) || servesSockets(trace)) && !worksAfterRequests(trace)) return true;
   if (ended === null || ended.code === 0) return false;
   return [...messages.serverPort].some((port) => port > 0) || isIdleServer(trace, header);
 }

@@ -6,11 +6,14 @@ import { activitiesOf } from '../../../src/analysis/activities/taskActivities.ts
 import { causesOfActivity } from '../../../src/analysis/attribution/handoffs.ts';
 import { firstOfFlow } from '../../../src/analysis/flows/flows.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
+import { isServer } from '../../../src/analysis/path/endsArbitrarily.ts';
+import { flowLines } from '../../../src/cli/summary/flowLines.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { record } from '../../e2e/support/record.ts';
 import { root, run } from '../../e2e/support/runs.ts';
 import { Brokers, hasBrokers } from '../../support/brokerServers.ts';
 import { describeActivities } from '../../support/describeActivities.ts';
+import { noColors } from '../../support/noColors.ts';
 import { recordedBytesOf } from '../../support/recordedBytes.ts';
 import { printed } from '../../support/scoreFlows.ts';
 
@@ -43,6 +46,23 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
       expect(recordedBytesOf(file)).not.toContain('hush');
     },
   );
+
+  it('the report of a run sums up the messages of a socket, instead of naming the slowest', async () => {
+    const { trace, file } = await recordProgram('socketListeners.mjs', 'full');
+    expect(flowLines(trace, file, { colors: noColors, width: Number.POSITIVE_INFINITY, showPath: String })[0]).toMatch(
+      /of the total time of 2 socket events WS \/\w+ went into/,
+    );
+  });
+
+  it('a program whose WebSockets have untraced clients is a server', async () => {
+    const onOutput = (text: unknown): void => {
+      const client = new WebSocket(`ws://127.0.0.1:${Number(String(text))}`);
+      client.onopen = () => client.send('');
+      client.onmessage = () => client.close();
+    };
+    const { trace } = await record(['--level=full', 'socketServer.mjs'], { node: process.execPath, cwd, onOutput });
+    expect(isServer(loadTrace(trace).trace)).toBe(true);
+  });
 
   it('a busy WebSocket keeps its failed message at level watch, and counts the others', async () => {
     const { trace } = await recordProgram('busySocket.mjs', 'watch');

@@ -8,9 +8,11 @@ export function resize(order) {
   return work(order);
 }
 
-// The main thread would print each line of a worker once more.
-if (process.__tinypool_state__?.isTinypoolWorker) console.log = (text) => writeSync(1, `${text}\n`);
-else {
+const { isWorkerThread, isChildProcess } = process.__tinypool_state__ ?? {};
+// The pool would print each line of a worker once more.
+if (isWorkerThread) console.log = (text) => writeSync(1, `${text}\n`);
+if (!isWorkerThread && !isChildProcess) {
+  process.stdout.on('pipe', (output) => output.unpipe().resume());
   const options = { filename: import.meta.url, name: 'resize', minThreads: 1, maxThreads: 1, env: process.env };
   const pools = ['worker_threads', 'child_process'].map((runtime) => new Tinypool({ ...options, runtime }));
   await takeOrders((order) => pools[order % 2].run(order)); // sends
