@@ -45,6 +45,6 @@ function describeSocketEvents(trace: Trace, slowest: SpanIndex): string | null {
   const [largest] = parts;
   if (largest === undefined || largest.kind === 'unseen') return null;
   const share = formatPercent(largest.ns / sumOf(parts, ({ ns }) => ns));
-  const counted = `${formatCount(events.length)} socket events ${trace.strings[name[slowest]]}`;
+  const counted = `${formatCount(events.length)} socket events ${trace.strings[name[slowest]!]}`;
   return `${share} of the total time of ${counted} went into ${costOfPart(trace, largest)}.`;
 }

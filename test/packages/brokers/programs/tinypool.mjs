@@ -1,6 +1,5 @@
 // Two pools, one of threads and one of child processes, whose other tasks wait in their queues.
 
-import { writeSync } from 'node:fs';
 import { Tinypool } from 'tinypool';
 import { takeOrders, work } from './flows.mjs';
 
@@ -8,11 +7,9 @@ export function resize(order) {
   return work(order);
 }
 
-const { isWorkerThread, isChildProcess } = process.__tinypool_state__ ?? {};
 // The pool would print each line of a worker once more.
-if (isWorkerThread) console.log = (text) => writeSync(1, `${text}\n`);
-if (!isWorkerThread && !isChildProcess) {
-  process.stdout.on('pipe', (output) => output.unpipe().resume());
+if (process.__tinypool_state__?.isTinypoolWorker) console.log = (text) => performance.mark(text);
+else {
   const options = { filename: import.meta.url, name: 'resize', minThreads: 1, maxThreads: 1, env: process.env };
   const pools = ['worker_threads', 'child_process'].map((runtime) => new Tinypool({ ...options, runtime }));
   await takeOrders((order) => pools[order % 2].run(order)); // sends
