@@ -1,5 +1,6 @@
 // Finds the code that a thread ran in a time range, and for which request or test.
 
+import { packageIn } from '../time/sampledPackages.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -109,7 +110,11 @@ function codeOfSlice(trace: Trace, slice: SliceIndex, fromNs: Nanoseconds, toNs:
 export function synchronousCodeIn(trace: Trace, thread: ThreadIndex, { fromNs, toNs }: TimeRange, slice: SliceIndex): Blocker | undefined {
   const { startNs, endNs } = trace.slices;
   const sampled = busiestFunctionIn(trace, thread, fromNs, toNs);
-  if (sampled !== null && sampled.owner !== 'engine' && 2 * sampled.ns > toNs - fromNs) return sampled;
+  if (sampled !== null && sampled.owner !== 'engine' && 2 * sampled.ns > toNs - fromNs) {
+    const isWithoutUser = sampled.owner !== 'user' && sampled.under === null;
+    const name = isWithoutUser ? packageIn(trace, { thread, fromNs, toNs }) : undefined;
+    return name === undefined ? sampled : { name, location: null, isPackage: true };
+  }
   return (
     blockingFunction(trace, thread, fromNs, toNs) ??
     (slice < 0 ? undefined : blockingFunction(trace, thread, startNs.at(slice), endNs.at(slice))) ??

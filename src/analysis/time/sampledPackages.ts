@@ -48,12 +48,20 @@ export function countPackages(trace: Trace, { thread, fromNs, toNs }: ThreadRang
 }
 
 /** The package that has most of the samples, or else the busiest ones if packages together have most of them. Otherwise it is empty. */
-export function mainPackagesOf(counts: PackageCounts): readonly string[] {
+export function mainPackagesOf(counts: PackageCounts, minCount: number = minSamples): readonly string[] {
   const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
   const inPackages = total - (counts.get('') ?? 0);
-  if (total < minSamples || 2 * inPackages <= total) return [];
+  if (total < minCount || 2 * inPackages <= total) return [];
 
   const busiest = [...counts].filter(([name]) => name !== '').sort(([, a], [, b]) => b - a);
   const hasMajority = 2 * busiest[0][1] > total;
   return busiest.slice(0, hasMajority ? 1 : maxNames).map(([name]) => name);
+}
+
+/** The package that has most of the samples in one range, however few they are. */
+export function packageIn(trace: Trace, range: ThreadRange): string | undefined {
+  const counts: PackageCounts = new Map();
+  countPackages(trace, range, counts);
+  const packages = mainPackagesOf(counts, 1);
+  return packages.length === 1 ? packages[0] : undefined;
 }

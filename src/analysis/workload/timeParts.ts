@@ -14,7 +14,7 @@ import { namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
 import { blockingCallsOf } from '../stalls/blockingCalls.ts';
 import { countPackages, mainPackagesOf, type PackageCounts } from '../time/sampledPackages.ts';
 import { labelTime, minDetailedNs } from './labelTime.ts';
-import { isUnknownCode, type PartLabel } from './partLabels.ts';
+import { isUnknownCode, type PartLabel, partLabel } from './partLabels.ts';
 
 /** Where a time is on the timeline. */
 export interface Occurrence extends TimeRange {
@@ -127,13 +127,20 @@ export class TimeParts {
   /** The largest first. */
   list(): TimePart[] {
     const counted = [...this.#sums.values()].filter(({ ns }) => ns > 0);
-    const byId = Map.groupBy(counted, ({ label }) => label.id);
+    const byId = Map.groupBy(counted.map((sum) => withPackageLabel(this.#trace, sum)), ({ label }) => label.id);
     return Array.from(byId.values(), joinSums).sort((a, b) => b.ns - a.ns);
   }
 }
 
 function emptySum(label: PartLabel, longest: Occurrence): Sum {
   return { label, ns: 0, offCpu: {}, longest, hasManyThreads: false, samples: isUnknownCode(label) ? new Map() : undefined };
+}
+
+/** The short times of a package are one part with its long ones, which have their own labels. */
+function withPackageLabel(trace: Trace, sum: Sum): Sum {
+  const packages = sum.label.kind === 'run' ? mainPackagesOf(sum.samples ?? new Map()) : [];
+  if (packages.length !== 1) return sum;
+  return { ...sum, label: partLabel(trace, { kind: 'package', name: '', location: null, detail: packages[0] }) };
 }
 
 function joinSums(sums: readonly Sum[]): TimePart {

@@ -130,7 +130,7 @@ const inOtherTests = {
     'callbackRepeated',
     'stopSignalled',
   ],
-  'e2e/timing/packageTime.test.ts': ['stallFrame', 'stallPackage', 'stallShared'],
+  'e2e/timing/packageTime.test.ts': ['stallFrame', 'stallPackage', 'stallShared', 'packageSample'],
   'e2e/timing/profile.test.ts': ['tracerWork', 'loading', 'sampledFunction', 'cpuSamples', 'externalMemory'],
   'e2e/clusters/nodes.test.ts': ['annotation'],
   'e2e/clusters/instances.test.ts': ['instancesMatched', 'instance', 'departure', 'delivery', 'nodeActs', 'fieldChanged', 'deliveryText'],

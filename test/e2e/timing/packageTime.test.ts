@@ -1,5 +1,7 @@
 // Time in an installed package belongs to the package, and time in a synchronous callback that it calls to the user's function.
 
+import { observationsOf } from '../../../src/analysis/observations.ts';
+import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
@@ -16,6 +18,7 @@ import { makeFolder, root } from '../support/runs.ts';
 const library = `
 exports.parse = (ms) => { for (const start = process.cpuUsage(); Object.values(process.cpuUsage(start)).reduce((a, b) => a + b) < ms * 1000; ); };
 exports.later = (observer) => new Promise((resolve) => setImmediate(() => resolve(observer.next())));
+exports.inTurns = async (rounds) => { while (rounds-- > 0) await new Promise((resolve) => setImmediate(() => resolve(exports.parse(2)))); };
 exports.map = (items, convert) => items.map(convert);
 `;
 
@@ -27,6 +30,7 @@ async function main() {
   await pause();
   await slow.later({ next() { 'use strict'; for (const end = Date.now() + 40; Date.now() < end; ); } });
   console.log(slow.map([1, 2], (n) => ({ n: Number(n) })), slow.map([1], function f() { return String(f); }));
+  await slow.inTurns(150);
 }
 setTimeout(function handle() { parse(); render(); main(); });
 function parse() { for (const end = usedMs() + 200; usedMs() < end; ); }
@@ -70,3 +74,9 @@ it.runIf(existsSync(join(root, 'dist/native')))(
     expect(report.criticalPath).toContainEqual(expect.objectContaining({ name: 'main', kind: 'package', detail: 'slow' }));
   },
 );
+
+it.runIf(existsSync(join(root, 'dist/native')))('a package is sampled also in short callbacks', () => {
+  const [lastWait] = waitsOf(trace, trace.tasks.name.indexOf(trace.strings.indexOf('main'))).slice(-1);
+  const samples = observationsOf(trace, 'packageSample').filter(({ atNs }) => atNs > trace.waits.startNs.at(lastWait));
+  expect(samples.map(({ name }) => name)).toContain('slow');
+});

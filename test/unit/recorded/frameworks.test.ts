@@ -1,0 +1,103 @@
+// A server whose requests run only the code of a package: its repeated commands, and its computing.
+
+import { expect, it } from 'vitest';
+import { flowsOf } from '../../../src/analysis/flows/flows.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
+import { flowTree } from '../../../src/cli/flows/flowText.ts';
+import { newViewOptions } from '../../../src/layout/rows.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { translateText } from '../../../src/text/translate.ts';
+import { layoutActivities } from '../../../src/viewmodel/activities/activityLanes.ts';
+import { startFakeRedis } from '../../support/fakeRedis.ts';
+import { noColors } from '../../support/noColors.ts';
+import { traceOfRun } from '../../support/storedRuns.ts';
+
+const framework = `const { once } = require('node:events');
+const { createServer } = require('node:http');
+const { connect } = require('node:net');
+const { setImmediate: nextTurn, setTimeout: sleep } = require('node:timers/promises');
+const socket = connect(process.env.PORT, '127.0.0.1').setNoDelay().unref();
+const waiting = [];
+socket.on('data', (bytes) => String(bytes).match(/^[$+]/gm).forEach(() => waiting.shift()()));
+const send = (...words) => new Promise((resolve) => {
+  waiting.push(resolve);
+  socket.write('*' + words.length + '\\r\\n' + words.map((word) => '$' + word.length + '\\r\\n' + word + '\\r\\n').join(''));
+});
+const keys = Array.from({ length: 12 }, (_, at) => 'key' + at);
+const routes = {
+  async '/cart'() {
+    for (const [at, key] of keys.entries()) {
+      await send('GET', key);
+      if (at % 4 === 0) await send('SET', key, 'seen');
+    }
+  },
+  '/together': () => Promise.all(keys.map((key) => send('GET', key))),
+  async '/poll'() { for (const _ of keys) await send('GET', 'ready').then(() => sleep(100)); },
+  async '/render'() { for (let round = 0; round < 300; round++) await nextTurn(require('templates').render()); },
+  async '/mixed'() { for (let round = 0; round < 300; round++) await require(['templates', 'styles', 'markup'][round % 3]).renderLater(); },
+};
+exports.serve = async () => {
+  const server = createServer((request, response) => routes[request.url]().then(() => response.end()));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return server;
+};
+`;
+
+const renderer = `exports.render = () => { for (const end = performance.now() + 0.8; performance.now() < end; ); };
+exports.renderLater = () => new Promise((resolve) => setImmediate(() => resolve(exports.render())));
+`;
+
+const main = `import { serve } from 'frame';
+const server = await serve();
+for (const path of ['/together', '/cart', '/poll', '/render', '/mixed'])
+  await (await fetch('http://127.0.0.1:' + server.address().port + path)).text();
+server.close();
+`;
+
+const traceOfServer = (...options: string[]) =>
+  traceOfRun({
+    files: {
+      'main.mjs': main,
+      'node_modules/frame/index.js': framework,
+      ...Object.fromEntries(['templates', 'styles', 'markup'].map((name) => [`node_modules/${name}/index.js`, renderer])),
+    },
+    args: ['--level=full', ...options, 'main.mjs'],
+    prepare: async () => ({ PORT: String(await startFakeRedis()) }),
+  });
+
+function rowsOf(trace, toggled = []) {
+  return layoutActivities(new TraceIndex(trace), { numbering: '', isPartial: false, damage: null }, { ...newViewOptions, toggled }).rows;
+}
+
+it('equal commands share a row of the request, also with others between them', async () => {
+  const trace = await traceOfServer();
+  const commandsOf = (route: string) =>
+    rowsOf(trace, [rowsOf(trace).find(({ label }) => label === route).key])
+      .filter(({ where }) => where === 'Redis')
+      .map(({ label, caption }) => [label, caption.text.startsWith('one after another')]);
+  expect(commandsOf('GET /cart')).toEqual([
+    ['12 × GET', true],
+    ['3 × SET', true],
+  ]);
+  expect(commandsOf('GET /together')).toEqual([['12 × GET', false]]);
+});
+
+it('equal commands share a line of a flow in the terminal', async () => {
+  const trace = await traceOfServer();
+  const lines = flowsOf(trace).flatMap((span) => flowTree(trace, span, { colors: noColors, width: 120, showPath: String }));
+  expect(lines.filter((line) => line.includes(' SET '))).toEqual([expect.stringMatching(/└ 3 × SET +Redis +\S+ \S+ +one after another/)]);
+});
+
+it('a series of commands in a package is information, but not if they overlap or poll', async () => {
+  const findings = collectFindings(await traceOfServer()).filter(({ rule }) => rule === 'sequential-awaits');
+  expect(findings.map(({ severity, message }) => [severity, translateText(message)])).toEqual([
+    ['information', expect.stringMatching(/^GET \/cart sends Redis GET 12 times, one after another/)],
+  ]);
+});
+
+it.each([[[]], [['--profile']]])('short callbacks without a line are named after their packages, with the options %j', async (options) => {
+  const rows = rowsOf(await traceOfServer(...options));
+  const captionOf = (route: string) => rows.find(({ label }) => label === route).caption.text;
+  expect(captionOf('GET /render')).toMatch(/^the package frame ran/);
+  expect(captionOf('GET /mixed')).toMatch(/^packages such as (templates|styles|markup) and (templates|styles|markup) ran/);
+});
