@@ -715,6 +715,8 @@ const rows = {
   omittedOperations: { count: 'number', failed: 'number' },
   /** The last message of HTTP/2 that the thread has sent is the request of the outgoing call that started at `callNs`. */
   callOnStream: { callNs: 'time' },
+  /** On the stack that has sent a command: the innermost function of each package after that of the client, from the inside out. */
+  commandStack: { command: 'number', first: 'site', second: 'site', third: 'site', fourth: 'site' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
