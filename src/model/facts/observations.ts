@@ -709,8 +709,9 @@ const rows = {
   /**
    * The next record starts the activity of an operation. `outer`: the id of the operation, request, job or test of its async context; 0 if
    * that is unknown. `isRequested`: a client has asked for it, unlike the call of a tool, so it can stand for its request.
+   * `requested`: how many such operations `outer` has started so far, with or without a record.
    */
-  operationOpened: { activity: 'number', outer: 'number', isRequested: 'flag' },
+  operationOpened: { activity: 'number', outer: 'number', isRequested: 'flag', requested: 'number' },
   /** As `omittedRequests`, for operations. */
   omittedOperations: { count: 'number', failed: 'number' },
   /** The last message of HTTP/2 that the thread has sent is the request of the outgoing call that started at `callNs`. */
