@@ -183,6 +183,7 @@ export class TraceBuilder {
     const claims = metadata.parts.flatMap(({ replay }, thread) => replay.claims.assemble(activities[thread]));
     const operations = metadata.parts.flatMap(({ replay }, thread) => replay.operations.assemble(activities[thread]));
     const endedCalls = new Map(metadata.parts.flatMap(({ replay }) => [...replay.endedCalls.byWait]));
+    const joins = new Map(metadata.parts.flatMap(({ replay }) => [...replay.joins.byTask]));
     const hasAttribution = claims.length + endedCalls.size > 0 || activities.some(({ size }) => size > 0);
     return {
       aggregates: assembleAggregates(metadata.parts),
@@ -190,7 +191,7 @@ export class TraceBuilder {
       ...assembleMessages(metadata, this.#rows, tables, this.#derived?.messages, this.#isClosed),
       spans,
       ...(commands.length > 0 && { commands }),
-      ...(hasAttribution && { attribution: { claims, activities, operations, endedCalls } }),
+      ...(hasAttribution && { attribution: { claims, activities, operations, endedCalls, joins } }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),
     };
   }

@@ -17,7 +17,10 @@ interface Started {
 }
 
 interface Requested {
-  readonly operations: ActivitySpan[];
+  /** The name of the first one with a record. */
+  readonly name: number;
+  /** Includes those without a record. */
+  count: number;
   hasFailed: boolean;
   /** The name that the request itself was recorded with; undefined while it has no record. */
   route: number | undefined;
@@ -53,7 +56,8 @@ export class Operations {
     this.#started.set(id, { span, outer, task, isRequested: fact.isRequested });
     if (outer === 0 || !fact.isRequested) return outer !== 0;
 
-    entryOf(this.#requested, outer, () => ({ operations: [], hasFailed: false, route: undefined })).operations.push(span);
+    const requested = entryOf(this.#requested, outer, () => ({ name: span.name, count: 0, hasFailed: false, route: undefined }));
+    requested.count = Math.max(requested.count + 1, fact.requested);
     this.#update(outer);
     return true;
   }
@@ -87,7 +91,7 @@ export class Operations {
     if (request?.kind !== spanCode.request) return void (request && this.#requested.delete(id));
     const requested = this.#requested.get(id)!;
     requested.route ??= request.name;
-    request.name = requested.operations.length === 1 ? requested.operations[0].name : requested.route;
+    request.name = requested.count === 1 ? requested.name : requested.route;
     if (requested.hasFailed && request.activity.outcome === activityCode.succeeded) request.activity.outcome = activityCode.failed;
   }
 }

@@ -1,5 +1,7 @@
 // One operation: an activity from the moment at which its framework starts to run it, until the framework has its result.
 
+import { entryOf } from '../../../../model/entryOf.ts';
+import { makeRoom } from '../../../base/refusals.ts';
 import type { ActivityOutcome } from '../../../../model/vocabulary.ts';
 import { nameError } from '../../../base/describeError.ts';
 import type { Activity } from '../../../recording/activity.ts';
@@ -7,7 +9,7 @@ import type { Recorder } from '../../../recording/recorder.ts';
 import type { Context } from '../../../tasks/asyncResources.ts';
 import { currentActivity } from '../../../tasks/currentActivity.ts';
 import type { ErrorRecorder } from '../../errors/errorRecorder.ts';
-import type { ServedActivities } from '../../requests/servedActivities.ts';
+import { markFailed, type ServedActivities } from '../../requests/servedActivities.ts';
 
 export interface OperationContext {
   readonly recorder: Recorder;
@@ -17,6 +19,13 @@ export interface OperationContext {
   readonly current: Context<Operation | undefined> | undefined;
   /** The open operations that have no record yet. */
   readonly unrecorded: Set<Operation>;
+  /** By the id of a recent activity. */
+  readonly tallies: Map<number, Tally>;
+}
+
+/** Counts the operations that a client has asked for in one activity. */
+interface Tally {
+  count: number;
 }
 
 export interface OperationStart {
@@ -25,6 +34,10 @@ export interface OperationStart {
   /** Whether a client has asked for it. A model calls a tool, and the server sends the events of a subscription. */
   readonly isRequested: boolean;
 }
+
+/** So many show whether a request has one operation, and which. They need no budget, because that of the requests limits them. */
+const namingOperations = 2;
+const maxTallies = 1000;
 
 export class Operation {
   readonly #context: OperationContext;
@@ -35,7 +48,7 @@ export class Operation {
   readonly #ownerId: number;
   /** The operation in which it runs, or else its owner. */
   readonly #outerId: number;
-  readonly #wasOwnerOmitted: boolean;
+  readonly #tally: Tally | undefined;
   /** Is kept only until {@link returned}, so that a chain of operations does not stay in memory. */
   #previous: Operation | undefined;
   #activity: Activity | undefined;
@@ -54,10 +67,11 @@ export class Operation {
     const isNested = previous !== undefined && previous.#ownerId === this.#ownerId && recorder.isOpen(previous.#id);
     this.#outerId = isNested ? previous.#id : this.#ownerId;
     current?.enter(this);
+    this.#tally = start.isRequested && this.#outerId > 0 ? countIn(context.tallies, this.#outerId) : undefined;
 
     // Under load, the sampled operations must be those of the sampled requests.
-    this.#wasOwnerOmitted = this.#ownerId > 0 && this.#ownerId <= currentActivity.lastOmittedId && !recorder.isOpen(this.#ownerId);
-    if (!this.#wasOwnerOmitted && served.keepsAtStart(this.#startNs)) this.#record(undefined);
+    const isOwnerOmitted = this.#ownerId > 0 && this.#ownerId <= currentActivity.lastOmittedId && !recorder.isOpen(this.#ownerId);
+    if (this.#namesOwner || (!isOwnerOmitted && served.keepsAtStart(this.#startNs))) this.#record(undefined);
     else {
       unrecorded.add(this);
       recorder.requestFlush();
@@ -102,6 +116,11 @@ export class Operation {
     if (this.#context.served.keepsWhileOpen(nowNs - this.#startNs)) this.#record(this.#startNs);
   }
 
+  get #namesOwner(): boolean {
+    const isAmongFirst = this.#tally !== undefined && this.#tally.count <= namingOperations;
+    return isAmongFirst && this.#outerId === this.#ownerId && this.#context.recorder.isOpen(this.#ownerId);
+  }
+
   /** Only the first call counts. */
   #end(outcome: ActivityOutcome, detail = '', error?: unknown): void {
     if (this.#hasEnded) return;
@@ -110,9 +129,9 @@ export class Operation {
     unrecorded.delete(this);
 
     const hasFailed = outcome === 'failed';
-    // A request that has turned out to be slow needs its name.
-    const namesOwner = this.#start.isRequested && this.#wasOwnerOmitted && recorder.isOpen(this.#ownerId);
-    const isNeeded = this.#activity !== undefined || namesOwner;
+    if (hasFailed && this.#start.isRequested) markFailed(this.#outerId);
+    // A request gets its record late if it turns out to be slow.
+    const isNeeded = this.#activity !== undefined || this.#namesOwner;
     if (!served.keepsAtEnd(recorder.now() - this.#startNs, hasFailed, isNeeded)) return served.omitted.add(hasFailed);
 
     const activity = this.#activity ?? this.#record(this.#startNs);
@@ -125,8 +144,15 @@ export class Operation {
     const { recorder, unrecorded } = this.#context;
     const { name, isRequested } = this.#start;
     unrecorded.delete(this);
-    recorder.observe('operationOpened', 0, { activity: this.#id, outer: this.#outerId, isRequested });
+    recorder.observe('operationOpened', 0, { activity: this.#id, outer: this.#outerId, isRequested, requested: this.#tally?.count ?? 0 });
     this.#activity = recorder.startActivity('operation', name, startNs, this.#id);
     return this.#activity;
   }
+}
+
+function countIn(tallies: Map<number, Tally>, activity: number): Tally {
+  makeRoom(tallies, maxTallies, null);
+  const tally = entryOf(tallies, activity, () => ({ count: 0 }));
+  tally.count++;
+  return tally;
 }

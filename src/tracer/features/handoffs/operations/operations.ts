@@ -41,6 +41,7 @@ export class Operations {
       errors: errorRecorderOf(tracer),
       current: createContext<Operation | undefined>(),
       unrecorded: new Set(),
+      tallies: new Map(),
     };
   }
 
