@@ -5,7 +5,7 @@ import { findAncestor } from '../analysis/ancestors.ts';
 import { outcomeOfAttempt } from '../analysis/attribution/attempts.ts';
 import { callOfRequest, causeOfActivity } from '../analysis/attribution/caused.ts';
 import { causesOfActivity, sendsOf } from '../analysis/attribution/handoffs.ts';
-import { activityWithin } from '../analysis/attribution/operationWork.ts';
+import { activityOfStart, activityWithin } from '../analysis/attribution/operationWork.ts';
 import { ownerOfStart, remoteOwnerOf } from '../analysis/attribution/remoteWork.ts';
 import { ownerOfSend } from '../analysis/attribution/senders.ts';
 import { startsOf } from '../analysis/attribution/startedSpans.ts';
@@ -165,6 +165,7 @@ class Spans {
     const trace = this.#trace;
     const thread = trace.spans.thread[span];
     const start = startsOf(trace).get(span);
+    if (start?.task === -1 && activityOfStart(trace, start) >= 0) return this.#idsOfActivity(activityOfStart(trace, start));
     if (start !== undefined) return this.#around(thread, start.task, ownerOfStart(trace, start));
     const cause = causeOfActivity(trace, span);
     const send = causesOfActivity(trace, span).find(({ owner }) => owner?.span === cause)?.send;

@@ -1,11 +1,13 @@
 // Answers for which operation within its request, job or test a task works. This refines the owner of `owners.ts`, and never changes it.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { isSynchronous } from '../../model/trace/commands.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { innerOperationOf, innerOperations, outermostOf } from '../activities/operations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { commandOfSpan } from './commandFacts.ts';
 import { handlerReturnsOf, isSharedHandle, tasksOfActivity } from './owners.ts';
 import { ownerOfStart } from './remoteWork.ts';
 import { type StartedSpan, startsOf } from './startedSpans.ts';
@@ -16,10 +18,18 @@ export function activityWithin(trace: Trace, owner: SpanIndex, task: TaskIndex, 
   return operation >= 0 && outermostOf(trace, operation) === owner ? operation : owner;
 }
 
+/** The code that has started a command or an outgoing call. For a package, that is the task that has asked for the result. */
+export function starterOf(trace: Trace, { span, task }: StartedSpan): { readonly task: TaskIndex; readonly atNs: Nanoseconds } {
+  const atNs = trace.spans.startNs.at(span);
+  const command = task < 0 ? commandOfSpan(trace).get(span) : undefined;
+  if (command === undefined) return { task, atNs };
+  return command.asker ?? { task: isSynchronous(command) ? command.writtenIn : -1, atNs };
+}
+
 /** The innermost activity of a command or an outgoing call; −1 if its owner is unknown. */
-function activityOfStart(trace: Trace, start: StartedSpan): SpanIndex {
-  const owner = ownerOfStart(trace, start)?.span ?? -1;
-  return activityWithin(trace, owner, start.task, trace.spans.startNs.at(start.span));
+export function activityOfStart(trace: Trace, start: StartedSpan): SpanIndex {
+  const { task, atNs } = starterOf(trace, start);
+  return activityWithin(trace, ownerOfStart(trace, start)?.span ?? -1, task, atNs);
 }
 
 /** Whether a task works for an inner operation at a time, or for one within that. */

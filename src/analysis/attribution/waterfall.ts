@@ -14,7 +14,7 @@ import { exchangeOf } from '../activities/httpExchanges.ts';
 import { innerOperationOf, operationsWithin, outermostOf } from '../activities/operations.ts';
 import { handlersOfActivity, otelSpansBelow, positionOfSend, requestOfCall } from './caused.ts';
 import { sendsOfActivity } from './handoffs.ts';
-import { activityWithin } from './operationWork.ts';
+import { activityWithin, starterOf } from './operationWork.ts';
 import { sendBehind } from './remoteOwners.ts';
 import { ownerOfStart, remoteOwnerOf, workByOwner } from './remoteWork.ts';
 import { ownerOfSend } from './senders.ts';
@@ -120,8 +120,11 @@ function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly N
   }
   const calls: Next[] = [];
   for (const start of all.spans.get(owner) ?? []) {
-    const child = spanNode(trace, start.span, ownerOfStart(trace, start)!.basis);
-    const parent = parentOf(nearest(start.task), start.task, child.startNs);
+    // A package can send the command of one operation from the work of another one.
+    const isUncertain = start.task < 0 && operationsWithin(trace, owner).length > 1;
+    const child = spanNode(trace, start.span, isUncertain ? 'presumed' : ownerOfStart(trace, start)!.basis);
+    const starter = starterOf(trace, start);
+    const parent = parentOf(nearest(start.task), starter.task, starter.atNs);
     if (spans.kind[start.span] === spanCode.outgoing) calls.push({ parent, child });
     else parent.children.push(child);
   }

@@ -8,6 +8,7 @@
 //       SELECT items
 //     …
 
+import { namesItsRequest } from '../../analysis/activities/operations.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
 import { causesOfActivity, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
@@ -52,7 +53,7 @@ export function workRows(
   const trees = treesOf(work);
   let count = 0;
   // A chain of calls can be deeper than the stack of this thread.
-  const pending = runsOf(index, trees, trees[0]?.depth ?? 0).reverse();
+  const pending = runsOf(index, withoutNamingOperation(index, trees), trees[0]?.depth ?? 0).reverse();
   for (let equal = pending.pop(); equal !== undefined; equal = pending.pop()) {
     const key = equal.canUnfold ? repeatKey(equal.nodes[0].item) : undefined;
     const isUnfolded = key !== undefined && toggled.includes(key);
@@ -86,7 +87,16 @@ function soleCallOf({ trace }: TraceIndex, { item, send, children }: Node): Node
 
 function childrenOf(index: TraceIndex, node: Node): readonly Node[] {
   const handler = soleCallOf(index, node);
-  return handler === undefined ? node.children : node.children.flatMap((child) => (child === handler ? child.children : [child]));
+  return handler === undefined
+    ? withoutNamingOperation(index, node.children)
+    : node.children.flatMap((child) => (child === handler ? child.children : [child]));
+}
+
+/** The row of a request stands for the operation whose name it has. */
+function withoutNamingOperation({ trace }: TraceIndex, siblings: readonly Node[]): readonly Node[] {
+  const isReplaced = ({ item, children }: Node): boolean =>
+    item.kind === 'span' && children.length > 0 && namesItsRequest(trace, item.index);
+  return siblings.flatMap((node) => (isReplaced(node) ? node.children : [node]));
 }
 
 /** What shares a row. `canUnfold`: they are the calls of one caller. */

@@ -130,7 +130,7 @@ export const graphql: DescribedCode<Operations> = {
 
 /** CommonJS calls an import as `(0, module.name)()`. */
 function importedCall(name: string): RegExp {
-  return new RegExp(`(?:0,\\w+\\.)?${name}`);
+  return new RegExp(`${name}|\\(0,\\w+\\.${name}\\)`);
 }
 
 /** Outside of a server, a tool is checking the program's own documents. */
