@@ -1,23 +1,13 @@
 // Decides whether a run is that of a server: whether clients that are not traced have set its pace.
 
-import { spanCode, transportCode } from '../../model/codes.ts';
+import { spanCode } from '../../model/codes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
-import { opensInMessages } from '../nodes/aboutMessages.ts';
 import { doPeersOutnumberClients } from '../nodes/peerRequests.ts';
 
 /** False for a cluster that such requests only set off. O(spans + messages). */
 export function servesClients(trace: Trace): boolean {
   return hasRequestsFromOutside(trace) && !doPeersOutnumberClients(trace);
-}
-
-/** Whether it has handled the messages of WebSockets whose clients are not traced, and is no cluster. O(spans + messages). */
-export function servesSockets(trace: Trace): boolean {
-  const { count, transport, send, receiveSocket } = trace.messages;
-  if (!Array.from(trace.spans.kind).includes(spanCode.event) || opensInMessages(trace)) return false;
-  for (let message = 0; message < count; message++)
-    if (transport[message] === transportCode.websocket && send[message] < 0 && receiveSocket[message] > 0) return true;
-  return false;
 }
 
 /** Whether a client that is not traced has sent one. A trace of another tool does not tell. */

@@ -1,15 +1,19 @@
 // Recognizes traces whose critical path says nothing.
 
-import { servedCodes } from '../../model/codes.ts';
+import { servedCodes, spanCode } from '../../model/codes.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { transports } from '../../model/vocabulary.ts';
-import { servesClients, servesSockets, worksAfterRequests } from '../activities/servers.ts';
+import { servesClients, worksAfterRequests } from '../activities/servers.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
 import { hasTests, testsOf } from '../activities/tests.ts';
+import { causesOfActivity } from '../attribution/handoffs.ts';
 import { hasOnlySamples } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
+import { opensInMessages } from '../nodes/aboutMessages.ts';
 import { threadOfLastRun } from './criticalPath.ts';
 
 /**
@@ -30,6 +34,14 @@ export function endsArbitrarily(trace: Trace): boolean {
   if ((servesClients(trace) || servesSockets(trace)) && !worksAfterRequests(trace)) return true;
   if (ended === null || ended.code === 0) return false;
   return [...messages.serverPort].some((port) => port > 0) || isIdleServer(trace, header);
+}
+
+/** Whether it has handled socket events from clients that are not traced, and is no cluster. O(spans + messages). */
+function servesSockets(trace: Trace): boolean {
+  const isFromOutside = (span: SpanIndex): boolean =>
+    trace.spans.kind[span] === spanCode.event && causesOfActivity(trace, span)[0]?.reason === 'notTraced';
+  const hasEvents = activitiesOf(trace).some((own) => own.some(isFromOutside));
+  return hasEvents && [...trace.messages.serverPort].some((port) => port > 0) && !opensInMessages(trace);
 }
 
 /** Whether the run is explained by the sums of its requests, jobs or handlers, if it has any. O(spans + messages). */

@@ -13,7 +13,7 @@ import { ChunkTimes } from './chunkTimes.ts';
 import { Connection, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedActivities } from './requestBudget.ts';
-import { isNotable, ServedActivities } from './servedActivities.ts';
+import { isMarkedFailed, isNotable, ServedActivities } from './servedActivities.ts';
 import { traceIdOf } from './traceContext.ts';
 import { recordTrials } from './trials.ts';
 
@@ -188,7 +188,7 @@ class Requests {
 
   #end(open: OpenRequest, isSent: boolean): void {
     const recorder = this.#recorder;
-    const hasFailed = open.exchange.response.statusCode >= 500;
+    const hasFailed = open.exchange.response.statusCode >= 500 || isMarkedFailed(open.id);
     const durationNs = recorder.now() - open.startNs;
     const isKept = this.#served.keepsAtEnd(durationNs, hasFailed, open.activity !== undefined);
     if (!isKept && isSent) this.#served.omitted.add(hasFailed);

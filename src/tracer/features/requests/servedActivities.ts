@@ -12,6 +12,18 @@ export function isNotable(durationNs: number, hasFailed: boolean): boolean {
   return hasFailed || durationNs > slowNs;
 }
 
+/** The ids of the last activities in which an operation has failed, each at its remainder. */
+const withFailedOperation = new Float64Array(256);
+
+export function markFailed(activity: number): void {
+  withFailedOperation[activity % withFailedOperation.length] = activity;
+}
+
+/** Such a request has failed whatever its status, so it needs a record under load too. */
+export function isMarkedFailed(activity: number): boolean {
+  return withFailedOperation[activity % withFailedOperation.length] === activity;
+}
+
 export class ServedActivities {
   readonly #recorder: Recorder;
   readonly #budget: RequestBudget;
