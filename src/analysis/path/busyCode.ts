@@ -1,6 +1,5 @@
 // Finds the code that a thread ran in a time range, and for which request or test.
 
-import { packageIn } from '../time/sampledPackages.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -15,6 +14,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Blocker, blockingFunction } from '../stalls/blockingFunction.ts';
 import { busiestFunctionIn } from '../time/computedFunctions.ts';
 import { type LongCallback, longCallbackIn } from '../time/longCallbacks.ts';
+import { packageIn } from '../time/sampledPackages.ts';
 
 /** By task: see {@link namingTaskOf}. */
 export const namingTasksOf: (trace: Trace) => Int32Array = oncePerTrace(({ tasks }) => {

@@ -127,7 +127,10 @@ export class TimeParts {
   /** The largest first. */
   list(): TimePart[] {
     const counted = [...this.#sums.values()].filter(({ ns }) => ns > 0);
-    const byId = Map.groupBy(counted.map((sum) => withPackageLabel(this.#trace, sum)), ({ label }) => label.id);
+    const byId = Map.groupBy(
+      counted.map((sum) => withPackageLabel(this.#trace, sum)),
+      ({ label }) => label.id,
+    );
     return Array.from(byId.values(), joinSums).sort((a, b) => b.ns - a.ns);
   }
 }

@@ -1,13 +1,13 @@
 // Time in an installed package belongs to the package, and time in a synchronous callback that it calls to the user's function.
 
-import { observationsOf } from '../../../src/analysis/observations.ts';
-import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { observationsOf } from '../../../src/analysis/observations.ts';
 import { type CheckReport, createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { spanCode } from '../../../src/model/codes.ts';
+import { waitsOf } from '../../../src/model/trace/taskHistory.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { realThresholds } from '../../support/anySpeed.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';

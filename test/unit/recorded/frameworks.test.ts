@@ -24,6 +24,7 @@ const send = (...words) => new Promise((resolve) => {
   socket.write('*' + words.length + '\\r\\n' + words.map((word) => '$' + word.length + '\\r\\n' + word + '\\r\\n').join(''));
 });
 const keys = Array.from({ length: 12 }, (_, at) => 'key' + at);
+const renderers = [require('templates'), require('styles'), require('markup')];
 const routes = {
   async '/cart'() {
     for (const [at, key] of keys.entries()) {
@@ -33,8 +34,8 @@ const routes = {
   },
   '/together': () => Promise.all(keys.map((key) => send('GET', key))),
   async '/poll'() { for (const _ of keys) await send('GET', 'ready').then(() => sleep(100)); },
-  async '/render'() { for (let round = 0; round < 300; round++) await nextTurn(require('templates').render()); },
-  async '/mixed'() { for (let round = 0; round < 300; round++) await require(['templates', 'styles', 'markup'][round % 3]).renderLater(); },
+  async '/render'() { for (let round = 0; round < 300; round++) await nextTurn(renderers[0].render()); },
+  async '/mixed'() { for (let round = 0; round < 300; round++) await renderers[round % 3].renderLater(); },
 };
 exports.serve = async () => {
   const server = createServer((request, response) => routes[request.url]().then(() => response.end()));
