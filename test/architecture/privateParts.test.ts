@@ -6,7 +6,8 @@ import { expect, it } from 'vitest';
 
 const src = join(import.meta.dirname, '../../src');
 const uses = /(?<=[.'])_[a-zA-Z]+\b|(?<=(?:symbolOf|getSymbolProperty)\([^']+, ')[^']+/g;
-const ofLibraries = ['_createHook', '_predestroy', '_readyState', '_transformState', 'JEST_STATE_SYMBOL'];
+const ofWs = ['_protocol', '_readyState', '_sender', '_socket', '_url'];
+const ofLibraries = ['_createHook', '_predestroy', '_transformState', 'JEST_STATE_SYMBOL', ...ofWs];
 
 it('each private field and symbol in the tracer and the scheduler is listed', () => {
   const listed = new Set(readFileSync(join(src, 'tracer/base/privateParts.ts'), 'utf8').match(/\b_\w+|(?<=\[)[\w -]+(?=\])/g));

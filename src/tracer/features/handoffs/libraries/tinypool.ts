@@ -1,4 +1,5 @@
-// tinypool. The id of a task is the number that its pool gives it, together with the process of the pool and the file of its function.
+// Describes the package tinypool.
+// The id of a task is the number that its pool gives it, together with the process of the pool and the file of its function.
 
 import { basename } from 'node:path';
 import { innermostPackageOf } from '../../../../model/packageName.ts';
