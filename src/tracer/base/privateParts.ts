@@ -63,7 +63,8 @@ export const tracerParts = {
   'socket of fetch': ['the queues of fetch', '[client].[queue] [client].[pending index] [client].[running index] [parser]?'],
   'HTTP/2 session handle': ['HTTP2 sessions', 'consume()'],
   'HTTP/2 stream handle': ['HTTP2 streams', 'destroy() trailers()'],
-  Http2Stream: ['HTTP2 messages', '[kHandle] session.[socket] session.[server]? [response].[stream]? [sent-trailers]?'],
+  // Only the compatibility API sets [response], whose symbol [stream] leads back.
+  Http2Stream: ['HTTP2 messages', '[kHandle] session.[socket] session.[server]? [response]? [sent-trailers]?'],
 } as const;
 
 /** The results of `internalBinding` that the scheduler uses. Each is checked when it is first asked for. */
