@@ -111,9 +111,9 @@ function describeCall(request: Http2Stream, headers: unknown): HttpCall {
   return {
     client: 'node:http2',
     request,
-    method: textOf(headers, ':method'),
+    method: textOf(headers, ':method') || 'GET',
     host: /^[\w.:[\]-]{1,100}$/.test(authority) ? authority : '',
-    path: textOf(headers, ':path'),
+    path: textOf(headers, ':path') || '/',
     bodyLength: Number(dataProperty(headers, 'content-length')),
     upgrade: undefined,
     limitedAgent: undefined,
