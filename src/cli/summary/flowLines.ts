@@ -42,8 +42,8 @@ function describeSocketEvents(trace: Trace, slowest: SpanIndex): string | null {
   if (events.length < 2) return null;
 
   const parts = withoutPauses(sumActivities(trace, events)).list();
-  const [largest] = parts;
-  if (largest === undefined || largest.kind === 'unseen') return null;
+  const largest = parts.find((part) => part.kind !== 'unseen');
+  if (largest === undefined) return null;
   const share = formatPercent(largest.ns / sumOf(parts, ({ ns }) => ns));
   const counted = `${formatCount(events.length)} socket events ${trace.strings[name[slowest]!]}`;
   return `${share} of the total time of ${counted} went into ${costOfPart(trace, largest)}.`;
