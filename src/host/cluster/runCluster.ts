@@ -5,8 +5,7 @@ import type { Cluster, NodeAction } from '../../model/contract/cluster.ts';
 import type { Ending } from '../system/endings.ts';
 import { GracePeriod, graceMs } from '../system/gracePeriod.ts';
 import { consoleSignals } from '../system/processes.ts';
-import { loadTrace } from '../traces/loadTrace.ts';
-import { valueOrNull } from '../valueOrNull.ts';
+import { createClientGate } from './clientStart.ts';
 import type { ClusterOutput } from './clusterOutput.ts';
 import { nameCommands } from './nameCommands.ts';
 import { takeNodeActions } from './nodeRequests.ts';
@@ -27,8 +26,6 @@ interface Client {
 }
 
 const pollMs = 100;
-/** Only servers of Node.js on TCP ports and paths are seen to listen. The client waits this long for any other command. */
-const maxWaitMs = 5000;
 const stopSignals: readonly NodeJS.Signals[] = [...new Set(['SIGINT', 'SIGTERM', 'SIGHUP', ...consoleSignals] as const)];
 
 /** While it exists, signals end the cluster instead of this process. */
@@ -91,8 +88,9 @@ export class RunningCluster {
 
   async #run(): Promise<Ending> {
     const { startClient } = this.#options;
-    const deadlineMs = performance.now() + maxWaitMs;
-    await this.#serveUntil(() => (startClient === null ? this.pid === null : performance.now() > deadlineMs || this.#areListening()));
+    const mayStartClient = createClientGate(this.#options.folder);
+    const running = (): readonly number[] => this.#commands.flatMap(({ pid }, start) => (pid === null ? [] : [start]));
+    await this.#serveUntil(() => (startClient === null ? this.pid === null : mayStartClient(running())));
     const client = startClient === null || this.#signal !== null ? null : await this.#runClient(startClient);
     if (this.pid !== null) this.onStop();
     const cancel = new GracePeriod(this.#options.folder).whenOver(() => this.#client?.kill('SIGKILL'));
@@ -170,12 +168,5 @@ export class RunningCluster {
     if (isRequested || ended.code === 0) return;
     this.#failure ??= ended;
     this.#say(start, [ended.signal === null ? `exited with code ${ended.code}` : `ended by ${ended.signal}`]);
-  }
-
-  /** Whether each command that still runs has recorded the address of a server. */
-  #areListening(): boolean {
-    const threads = valueOrNull(() => loadTrace(this.#options.folder).trace.threads) ?? [];
-    const listening = new Set(threads.flatMap(({ node }) => (node?.addresses.length ? node.start : [])));
-    return this.#commands.every(({ pid }, start) => pid === null || listening.has(start));
   }
 }

@@ -138,3 +138,19 @@ it.skipIf(process.platform === 'win32')(
       expect(names.sort()).toEqual(['east1', 'site 3', 'site 4', 'west2']);
   },
 );
+
+it('a client waits for a server that loads packages for longer than five seconds @variant', async () => {
+  const cwd = makeFolder();
+  mkdirSync(join(cwd, 'node_modules'));
+  for (let at = 0; at < 28; at++) {
+    mkdirSync(join(cwd, `node_modules/p${at}`));
+    writeFileSync(join(cwd, `node_modules/p${at}/index.js`), 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 250);');
+  }
+  writeFileSync(
+    join(cwd, 'server.cjs'),
+    "for (let at = 0; at < 28; at++) require('p' + at); require('net').createServer().listen('socket');",
+  );
+  writeFileSync(join(cwd, 'client.cjs'), "console.log(require('fs').existsSync('socket'));");
+  const { stdout } = await run(process.execPath, [commandLine, 'run', '--quiet', '--start', 'node server.cjs', 'client.cjs'], { cwd });
+  expect(stdout).toBe('true\n');
+});
