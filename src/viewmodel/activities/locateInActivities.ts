@@ -1,5 +1,6 @@
 // Finds the lane of the request or test for an item that has no row of its own.
 
+import { outermostOf } from '../../analysis/activities/operations.ts';
 import { ownerOfStart } from '../../analysis/attribution/remoteWork.ts';
 import { startsOf } from '../../analysis/attribution/startedSpans.ts';
 import { itemKey } from '../../layout/rows/rowKey.ts';
@@ -30,7 +31,8 @@ export function locateInRows(index: TraceIndex, layout: RowLayout, selection: Se
 function ownerOfItem(index: TraceIndex, selection: Selection): SpanIndex {
   if (selection.kind === 'event' || selection.kind === 'message') return -1;
   if (selection.kind !== 'span') return activityOfItem(index, selection)?.span ?? -1;
-  if (servedCodes.has(index.trace.spans.kind[selection.index])) return selection.index;
+  const outermost = outermostOf(index.trace, selection.index);
+  if (outermost !== selection.index || servedCodes.has(index.trace.spans.kind[outermost])) return outermost;
   const start = startsOf(index.trace).get(selection.index);
   return (start && ownerOfStart(index.trace, start))?.span ?? -1;
 }

@@ -1,5 +1,7 @@
 // Finds the request, test, outgoing call or command whose own lanes show an item.
 
+import { outermostOf } from '../../analysis/activities/operations.ts';
+import { spanCode } from '../../model/codes.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { activityOfMessage } from '../../analysis/activities/httpExchanges.ts';
 import { remoteOwnerAt } from '../../analysis/attribution/remoteOwners.ts';
@@ -33,6 +35,7 @@ export function activityOfItem(index: TraceIndex, selection: Selection): Activit
 
 function spanOf(index: TraceIndex, selection: Selection): SpanIndex {
   const { trace } = index;
+  if (selection.kind === 'span' && trace.spans.kind[selection.index] === spanCode.operation) return outermostOf(trace, selection.index);
   if (selection.kind === 'span') return tableKindOf(trace.spans, selection.index) === undefined ? -1 : selection.index;
   if (selection.kind === 'message') return ownerOfMessage(trace, selection.index)?.span ?? activityOfMessage(trace, selection.index);
   const task = taskOf(index, selection);

@@ -1,5 +1,6 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
+import { namesItsRequest } from '../../activities/operations.ts';
 import { ownerCodes, servedCodes } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Basis } from '../../../model/trace/attribution.ts';
@@ -91,10 +92,12 @@ function findExplainedWait(trace: Trace): readonly Found[] {
 }
 
 /** The slowest of each name. */
-function slowActivities({ spans }: Trace): readonly SpanIndex[] {
+function slowActivities(trace: Trace): readonly SpanIndex[] {
+  const { spans } = trace;
   const lengthOf = (span: SpanIndex): number => spans.endNs.at(span) - spans.startNs.at(span);
   // A test can fail by a timeout, so that its path leads to the runner's timer.
   const hasCompleted = (span: SpanIndex): boolean => {
+    if (namesItsRequest(trace, span)) return false;
     const outcome = activityOutcomes[spans.outcome[span]];
     return outcome === 'succeeded' || (outcome === 'failed' && servedCodes.has(spans.kind[span]));
   };

@@ -108,7 +108,7 @@ export class Operation {
 
   /** Its caller has given up, for example because the client has left. */
   abort(): void {
-    this.#end('unfinished');
+    this.#end('unknown');
   }
 
   /** It may never end. */
