@@ -1,7 +1,7 @@
 // Prints flows: as a list with a line for each, and as trees.
 
-import { routeOfRequest } from '../../analysis/activities/operations.ts';
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
+import { routeOfRequest } from '../../analysis/activities/operations.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';

@@ -1,14 +1,14 @@
 // Finds the request, test, outgoing call or command whose own lanes show an item.
 
-import { outermostOf } from '../../analysis/activities/operations.ts';
-import { spanCode } from '../../model/codes.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { activityOfMessage } from '../../analysis/activities/httpExchanges.ts';
+import { outermostOf } from '../../analysis/activities/operations.ts';
 import { remoteOwnerAt } from '../../analysis/attribution/remoteOwners.ts';
 import { ownerOfMessage, remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import { extentOfFlow } from '../../analysis/flows/flows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import type { ActivityLink } from '../../protocol/activityTable.ts';

@@ -2,12 +2,12 @@
 
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { contentOf } from '../../support/contentOf.ts';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { rewriteTexts } from '../../../src/host/traces/rewriteTexts.ts';
+import { contentOf } from '../../support/contentOf.ts';
 import { commandLine, start } from '../../unit/cli/commandLine.ts';
 import { lazily } from '../support/inTurn.ts';
 import { runCliHere } from '../support/runCliHere.ts';

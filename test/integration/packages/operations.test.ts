@@ -32,7 +32,11 @@ function linesOf({ kind, name, outcome, error, place, children }: Activity): rea
 }
 
 async function run([program, ...rest]: readonly string[], input: unknown, level = 'full') {
-  const { code, stderr, trace: file } = await record([`--level=${level}`, program!, fileWith(input), ...rest], { node: process.execPath, cwd });
+  const {
+    code,
+    stderr,
+    trace: file,
+  } = await record([`--level=${level}`, program!, fileWith(input), ...rest], { node: process.execPath, cwd });
   expect(code, stderr).toBe(0);
   const { trace } = loadTrace(file);
   const flows = flowsOf(trace).map((span) => reportFlow(trace, span));
@@ -80,20 +84,17 @@ const flowsOfShop = [
 ];
 
 describe('GraphQL', { timeout: 120_000 }, () => {
-  it.each([
-    ['graphql.mjs apollo'],
-    ['graphql.mjs yoga'],
-    ['graphql.mjs mercurius'],
-    ['graphql.mjs plain'],
-    [`${version16}/apollo.cjs`],
-  ])('%s has each operation with its work and outcome, and none of its input', async (command) => {
-    const { file, lines, failures, missing } = await run(command.split(' '), requests);
-    expect(lines).toEqual(flowsOfShop);
-    expect(failures).toEqual([expect.stringMatching(/^2 of 2 calls of the query badge failed: TypeError/)]);
-    expect(missing).toEqual([]);
-    expect(contentOf(file)).toContain('query badge');
-    expect(contentOf(file)).not.toContain(secret);
-  });
+  it.each([['graphql.mjs apollo'], ['graphql.mjs yoga'], ['graphql.mjs mercurius'], ['graphql.mjs plain'], [`${version16}/apollo.cjs`]])(
+    '%s has each operation with its work and outcome, and none of its input',
+    async (command) => {
+      const { file, lines, failures, missing } = await run(command.split(' '), requests);
+      expect(lines).toEqual(flowsOfShop);
+      expect(failures).toEqual([expect.stringMatching(/^2 of 2 calls of the query badge failed: TypeError/)]);
+      expect(missing).toEqual([]);
+      expect(contentOf(file)).toContain('query badge');
+      expect(contentOf(file)).not.toContain(secret);
+    },
+  );
 
   it('names the sampled requests under load, and keeps the failed operation', async () => {
     const input = [...Array.from({ length: 1500 }, () => post('{ plain }')), post('{ badge }')];

@@ -1,11 +1,11 @@
 // How requests with operations are listed. A stand-in for tRPC runs the operations, and integration/packages has the real frameworks.
 
-import { observationsOf } from '../../../src/analysis/observations.ts';
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { flowsOf } from '../../../src/analysis/flows/flows.ts';
 import { timeOfFlow } from '../../../src/analysis/flows/flowTime.ts';
 import { partsOfFlow } from '../../../src/analysis/flows/flowTree.ts';
+import { observationsOf } from '../../../src/analysis/observations.ts';
 import { withoutPauses } from '../../../src/analysis/pausable.ts';
 import { lengthOfSpan, timeOfRequests } from '../../../src/analysis/workload/requestTime.ts';
 import { createDiff } from '../../../src/cli/diff/diffReport.ts';
@@ -76,7 +76,10 @@ it('the lane of a request has the name and the failure of its operation', async 
   const origin = { numbering: '', isPartial: false, damage: null, isGrowing: false } as const;
   const { rows } = layoutSwimLanes(new TraceIndex(await traceOf()), origin, { ...newViewOptions, swimLanes: 'always' }, undefined);
   const lane = rows.find(({ label }) => label === 'query badge')!;
-  expect([lane.result, lane.caption?.text]).toMatchObject([{ text: '200, failed', isFailure: true }, 'app.mjs:10 threw RangeError: no badge']);
+  expect([lane.result, lane.caption?.text]).toMatchObject([
+    { text: '200, failed', isFailure: true },
+    'app.mjs:10 threw RangeError: no badge',
+  ]);
 });
 
 it('diff has a row for the requests with one operation, and one for each operation of a batch', async () => {
@@ -96,7 +99,9 @@ it('OTLP keeps the route of the request, and has the work below the operation', 
   const trace = await traceOf();
   const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
   const batches = [...otlpBatches(trace, { fromNs: 0, toNs: Number.POSITIVE_INFINITY }, hash)];
-  const spans = batches.flatMap(({ request }) => request.resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)));
+  const spans = batches.flatMap(({ request }) =>
+    request.resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)),
+  );
   const parentOf = (child) => spans.find(({ spanId }) => spanId === child.parentSpanId)!;
   const call = parentOf(spans.find(({ name }) => name === 'SELECT items'));
   expect([parentOf(call).name, parentOf(parentOf(call)).name]).toEqual(['query list', 'GET /rpc']);

@@ -1,6 +1,5 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
-import { namesItsRequest } from '../../activities/operations.ts';
 import { ownerCodes, servedCodes } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Basis } from '../../../model/trace/attribution.ts';
@@ -12,6 +11,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { isDeepSource, isPlainCall, isUserSource } from '../../../model/userCode.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { namesItsRequest } from '../../activities/operations.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { basisOfWaits } from '../../attribution/lastCode.ts';
 import { factsOfWait, isBeneathUser } from '../../beneath/explainWait.ts';

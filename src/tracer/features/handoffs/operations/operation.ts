@@ -1,9 +1,9 @@
 // One operation: an activity from the moment at which its framework starts to run it, until the framework has its result.
 
 import { entryOf } from '../../../../model/entryOf.ts';
-import { makeRoom } from '../../../base/refusals.ts';
 import type { ActivityOutcome } from '../../../../model/vocabulary.ts';
 import { nameError } from '../../../base/describeError.ts';
+import { makeRoom } from '../../../base/refusals.ts';
 import type { Activity } from '../../../recording/activity.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
 import type { Context } from '../../../tasks/asyncResources.ts';
