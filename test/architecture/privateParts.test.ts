@@ -10,10 +10,10 @@ const ofLibraries = ['_createHook', '_predestroy', '_readyState', '_transformSta
 
 it('each private field and symbol in the tracer and the scheduler is listed', () => {
   const listed = new Set(readFileSync(join(src, 'tracer/base/privateParts.ts'), 'utf8').match(/\b_\w+|(?<=\[)[\w -]+(?=\])/g));
-  // The descriptions of libraries name the fields of packages, which integration/brokers checks.
+  // The descriptions of libraries name the fields of packages, which integration/brokers and integration/packages check.
   const used = globSync('{tracer,scheduler}/**/*.ts', {
     cwd: src,
-    exclude: ['tracer/features/handoffs/{libraries/*,openTelemetry.ts}'],
+    exclude: ['tracer/features/handoffs/{libraries/*,operations/*,openTelemetry.ts}'],
   }).flatMap((file) => {
     const code = readFileSync(join(src, file), 'utf8').replaceAll(/^\s*(?:\/\/|\/?\*).*/gm, '');
     return code.split('\n').flatMap((line) => line.match(uses) ?? []);
