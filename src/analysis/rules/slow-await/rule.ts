@@ -11,6 +11,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { isDeepSource, isPlainCall, isUserSource } from '../../../model/userCode.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
+import { namesItsRequest } from '../../activities/operations.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { basisOfWaits } from '../../attribution/lastCode.ts';
 import { factsOfWait, isBeneathUser } from '../../beneath/explainWait.ts';
@@ -91,10 +92,12 @@ function findExplainedWait(trace: Trace): readonly Found[] {
 }
 
 /** The slowest of each name. */
-function slowActivities({ spans }: Trace): readonly SpanIndex[] {
+function slowActivities(trace: Trace): readonly SpanIndex[] {
+  const { spans } = trace;
   const lengthOf = (span: SpanIndex): number => spans.endNs.at(span) - spans.startNs.at(span);
   // A test can fail by a timeout, so that its path leads to the runner's timer.
   const hasCompleted = (span: SpanIndex): boolean => {
+    if (namesItsRequest(trace, span)) return false;
     const outcome = activityOutcomes[spans.outcome[span]];
     return outcome === 'succeeded' || (outcome === 'failed' && servedCodes.has(spans.kind[span]));
   };
