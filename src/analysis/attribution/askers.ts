@@ -84,14 +84,15 @@ function isStartedDirectly(trace: Trace, asking: SliceIndex, askedNs: Nanosecond
  * A command is written in the context of its promise, or else by the code that has freed its connection or flushes a buffer.
  */
 export function mayBeRelease(trace: Trace, command: Command): boolean {
-  const { context, turn } = linksOf(trace);
+  const { context, response, turn } = linksOf(trace);
   const writing = sliceAt(trace, command.writtenIn, sentAt(trace, command));
   if (writing < 0 || context[writing] === contextOfAsker(trace, command)) return false;
   if (handoversOf(trace).continued.has(command.span)) return true;
   const [previous, next] = neighborsOf(trace).get(command)!;
   if (previous?.writtenIn === command.writtenIn || next?.writtenIn === command.writtenIn) return false;
   if (context[writing] < 0) return !isSharedHandle(trace, trace.slices.task[turn[writing]]);
-  return previous === undefined || contextOfAsker(trace, previous) !== context[writing];
+  const hasFreedIt = previous !== undefined && response[firstReaction(trace, writing)] === previous.span;
+  return !hasFreedIt || contextOfAsker(trace, previous) !== context[writing];
 }
 
 /** The commands before and after each one on its connection. */

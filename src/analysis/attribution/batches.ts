@@ -15,7 +15,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { awaitedWorkOf } from './awaitedWork.ts';
 import { commandOfSpan } from './commandFacts.ts';
 import { firstReaction, handoversOf } from './handovers.ts';
-import { isHandedOver, linksOf, sliceAt } from './sliceLinks.ts';
+import { isHandedOver, ledBy, linksOf, sliceAt } from './sliceLinks.ts';
 
 export interface Batch {
   /** At least two, in the order in which they were resumed. */
@@ -51,26 +51,29 @@ function firstWaiters(trace: Trace, waiters: readonly SliceIndex[]): readonly Sl
 
 function findMembers(trace: Trace, span: SpanIndex, settler: SliceIndex, waiters: readonly SliceIndex[]): readonly SpanIndex[] {
   const links = linksOf(trace);
-  const { begunIn, context, response } = links;
-  const awaited = awaitedWorkOf(trace);
-  const members = waiters.filter((slice) => isHandedOver(trace, links, slice) || awaited.slices[slice] === 1);
+  const { begunIn, context, response, turn } = links;
+  const awaited = awaitedWorkOf(trace).slices;
+  const members = waiters.filter((slice) => isHandedOver(trace, links, slice) || awaited[slice] === 1);
   const lastToWait = members.reduce((last, slice) => Math.max(last, begunIn[slice]), -1);
-  const dispatch = findDispatch(trace, span, lastToWait);
-  if (dispatch < 0 || isHandedOver(trace, links, dispatch)) return [];
+  const path = pathAfter(trace, askingSlice(trace, span), lastToWait);
+  const { grants } = handoversOf(trace);
+  if (path.length === 0 || path.some((slice) => isHandedOver(trace, links, slice) && !grants.has(slice))) return [];
 
-  // A request that has waited for the sender itself can be the holder of a lock.
-  const isOwnWork = awaited.slices[settler] === 1;
-  if (isOwnWork && (context[members[0]] !== context[settler] || response[dispatch] >= 0)) return [];
+  // A request that has waited for the sender itself can be the holder of a lock. In a batch, it is the one that has set the timer.
+  if (awaited[settler] === 1) {
+    const dispatch = path.at(-1)!;
+    const waiting = begunIn[members[0]];
+    const isSetLater = turn[dispatch] !== turn[waiting] && begunIn[dispatch] > waiting;
+    if (context[members[0]] !== context[settler] || isSetLater || response[dispatch] >= 0) return [];
+  }
   return [...new Set(members.map((slice) => context[slice]))];
 }
 
-/** The slice that has set off the sender after `lastToWait`; −1 if the sender has run before that. */
-function findDispatch(trace: Trace, span: SpanIndex, lastToWait: SliceIndex): SliceIndex {
-  const { begunIn } = linksOf(trace);
-  let dispatch = askingSlice(trace, span);
-  if (dispatch <= lastToWait) return -1;
-  while (begunIn[dispatch] > lastToWait) dispatch = begunIn[dispatch];
-  return firstReaction(trace, dispatch, lastToWait + 1);
+/** A slice and those that have led to it, as far as they have run after `limit`. The last one is the dispatch. */
+function pathAfter(trace: Trace, last: SliceIndex, limit: SliceIndex): readonly SliceIndex[] {
+  const path: SliceIndex[] = [];
+  for (let slice = last; slice > limit; slice = ledBy(linksOf(trace), slice)) path.push(slice);
+  return path;
 }
 
 /** The slice that has asked for a command, or made an outgoing call; −1 if unknown. */

@@ -44,13 +44,13 @@ export function contextOfAsker(trace: Trace, { asker }: Command): SpanIndex {
   return asker === null ? -1 : (linksOf(trace).context[sliceAt(trace, asker.task, asker.atNs)] ?? -1);
 }
 
-/** Goes back through promises that have resumed each other, up to a response, a handover or a callback, and not before `limit`. */
-export function firstReaction(trace: Trace, slice: SliceIndex, limit: SliceIndex = 0): SliceIndex {
+/** Goes back through promises that have resumed each other, up to a response, a handover or a callback. */
+export function firstReaction(trace: Trace, slice: SliceIndex): SliceIndex {
   const links = linksOf(trace);
   let first = slice;
   while (isReaction(trace, first) && links.response[first] < 0 && !isHandedOver(trace, links, first)) {
     const earlier = ledBy(links, first);
-    if (earlier < limit || links.turn[earlier] !== links.turn[first]) break;
+    if (earlier < 0 || links.turn[earlier] !== links.turn[first]) break;
     first = earlier;
   }
   return first;
