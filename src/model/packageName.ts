@@ -14,6 +14,11 @@ export function pathInPackage(path: string): string | undefined {
   return /^.*[\\/]node_modules[\\/]([^.].*)/.exec(path)?.[1]?.replaceAll('\\', '/');
 }
 
+/** The folder of the installed package that a file belongs to. */
+export function packageFolderOf(path: string): string | undefined {
+  return innermostPackage.exec(path)?.[0];
+}
+
 /** As {@link packageNameOf}, but from the path alone: a package that counts as user code also has its name. */
 export function innermostPackageOf(path: string): string | undefined {
   return innermostPackage.exec(path)?.[1]?.replace('\\', '/');

@@ -16,12 +16,14 @@ import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translatable } from '../text/translate.ts';
+import { describeUnowned } from './commandOwners.ts';
 import { describeOthers } from './flowParts.ts';
 import { describeOpenPart } from './flowState.ts';
 import { costOfPart } from './mainPart.ts';
 
 export function sentencesOnFlow(trace: Trace, parts: readonly FlowPart[]): readonly string[] {
-  return [...describeFlowTime(trace, parts), describeMissingCause(trace, parts[0].item.index)].filter(Boolean);
+  const first = parts[0].item.index;
+  return [...describeFlowTime(trace, parts), describeMissingCause(trace, first), describeUnowned(trace, first)].filter(Boolean);
 }
 
 export function describeFlowTime(trace: Trace, parts: readonly FlowPart[]): readonly string[] {

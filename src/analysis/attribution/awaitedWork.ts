@@ -25,11 +25,11 @@ class AwaitedWork {
   /** By such a slice: the one that it has given a result; 0 if there is none. */
   readonly returnsTo: Int32Array;
   /** By command or outgoing call: the requests whose code its response has resumed. */
-  readonly responses = new Map<SpanIndex, SpanIndex[]>();
+  readonly responses: Map<SpanIndex, SpanIndex[]> = new Map();
   /** The requests whose end is known, with what has led to it. */
-  readonly followed = new Set<SpanIndex>();
+  readonly followed: Set<SpanIndex> = new Set();
   /** The requests in whose context another one has ended. Callbacks carry such a context through the work of others. */
-  readonly lenders = new Set<SpanIndex>();
+  readonly lenders: Set<SpanIndex> = new Set();
   readonly #trace: Trace;
   readonly #links: SliceLinks;
   readonly #findWaker: ReturnType<typeof createWakerSearch>;

@@ -8,7 +8,9 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { exactNameOf } from '../activities/exactName.ts';
 import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
 import { nameOf, sentAt } from '../attribution/commandFacts.ts';
+import { senderWithoutLine } from '../attribution/commandSenders.ts';
 import { ownerAt } from '../attribution/owners.ts';
+import { startsOf } from '../attribution/startedSpans.ts';
 import type { Access } from '../findings/finding.ts';
 import { functionName } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -25,14 +27,16 @@ export function statementName(trace: Trace, command: Command): string {
   return nameOf(trace, command).slice(command.service.length + 1);
 }
 
+/** The line of the user, or else that of the package which has sent it. */
 export function lineOfCommand(trace: Trace, command: Command): SourceLocation | null {
-  return sourceLocation(trace, sourceOfCommand(trace, command));
+  return senderWithoutLine(trace, command)?.location ?? sourceLocation(trace, sourceOfCommand(trace, command));
 }
 
 /** The name of its request or test; null if it has none. */
 export function activityOfCommand(trace: Trace, command: Command): string | null {
   const task = callerOf(trace, command);
-  const owner = task < 0 ? null : ownerAt(trace, task, sentAt(trace, command));
+  const { owner: ofStart, isDoubted } = startsOf(trace).get(command.span)!;
+  const owner = task < 0 || isDoubted ? ofStart : ownerAt(trace, task, sentAt(trace, command));
   return owner && exactNameOf(trace, owner.span);
 }
 

@@ -8,7 +8,6 @@ import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { causeOfActivity } from '../attribution/caused.ts';
-import { sourceOfCommand } from '../attribution/commandCalls.ts';
 import { commandOfSpan } from '../attribution/commandFacts.ts';
 import { causesOfActivity } from '../attribution/handoffs.ts';
 import { tasksOfActivity } from '../attribution/owners.ts';
@@ -18,6 +17,7 @@ import { startsOf } from '../attribution/startedSpans.ts';
 import type { Branch } from '../attribution/waterfall.ts';
 import { waterfallOf } from '../attribution/waterfall.ts';
 import { callerOf } from '../calls/outgoingCalls.ts';
+import { lineOfCommand } from '../databases/describeCommands.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { printedOutputOf } from '../steps/printedOutput.ts';
 import { flowsOf } from './flows.ts';
@@ -88,7 +88,7 @@ export function placeOfActivity(trace: Trace, span: SpanIndex): SourceLocation |
   const { spans, tasks } = trace;
   if (spans.kind[span] === spanCode.outgoing) return callerOf(trace, span).location;
   const command = commandOfSpan(trace).get(span);
-  if (command !== undefined) return sourceLocation(trace, sourceOfCommand(trace, command));
+  if (command !== undefined) return lineOfCommand(trace, command);
   const handler = causesOfActivity(trace, span)[0]?.received.source || tasks.source[takerOf(trace, span)];
   const first = tasksOfActivity(trace, span).find((task) => isUserCall(trace, task));
   return sourceLocation(trace, handler || (first === undefined ? spans.source[span] : tasks.source[first]));
@@ -103,7 +103,8 @@ export function flowsWith(trace: Trace, isWanted: (span: SpanIndex) => boolean):
   for (const span of found) {
     const start = startsOf(trace).get(span);
     const owners = start ? [ownerOfStart(trace, start)] : causesOfActivity(trace, span).map(({ owner }) => owner);
-    for (const above of [causeOfActivity(trace, span), ...owners.map((owner) => owner?.span ?? -1)]) if (above >= 0) found.add(above);
+    for (const above of [causeOfActivity(trace, span), ...owners.map((owner) => owner?.span ?? -1), ...(start?.sharedWith ?? [])])
+      if (above >= 0) found.add(above);
   }
   return flowsOf(trace).filter((span) => found.has(span));
 }

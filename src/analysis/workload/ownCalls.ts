@@ -5,6 +5,8 @@ import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
+import { commandOfSpan } from '../attribution/commandFacts.ts';
+import { senderWithoutLine } from '../attribution/commandSenders.ts';
 import { startedSpansOf } from '../attribution/startedSpans.ts';
 import { reasonOfRetry, retriesOf } from '../calls/retries.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -28,7 +30,9 @@ export function ownCallsOf(trace: Trace, activity: SpanIndex): readonly InnerTim
 /** The call, and the back-off before it if it is a retry. That a wait was for the call is presumed, because only its owner is recorded. */
 function timesOfCall(trace: Trace, span: SpanIndex): readonly InnerTime[] {
   const { spans, strings } = trace;
-  const label = partLabel(trace, { kind: 'presumedCommand', name: '', location: null, detail: strings[spans.name[span]] });
+  const sender = senderWithoutLine(trace, commandOfSpan(trace).get(span));
+  const name = sender === null ? '' : sender.method || sender.package;
+  const label = partLabel(trace, { kind: 'presumedCommand', name, location: sender?.location ?? null, detail: strings[spans.name[span]] });
   const call = { span, label, fromNs: spans.startNs.at(span), toNs: endOfActivity(trace, span) };
   const retry = retriesOf(trace).byCall.get(span);
   if (retry === undefined || retry.backOffNs === 0) return [call];

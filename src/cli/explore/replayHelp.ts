@@ -15,6 +15,7 @@ from another machine, pass the command, which then runs in the current folder.
   --variables    With --trace: record values too, for "why"
   --variables-in GLOB
                  Record values only in these files, as for "run"
+  --include PATH Trace the files below PATH as your code, as for "run"
   --reset COMMAND
                  Run this shell command before each run, as for "explore"
   --allow NAME, --ask

@@ -1,7 +1,7 @@
 // The options that the searches share: their kinds and their readers.
 
 import type { OptionKinds, ParsedOptions } from '../../host/options/parseOptions.ts';
-import { readQuantity, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
+import { readIncluded, readQuantity, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { defaultRuns } from '../../model/schedule/report.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
@@ -13,6 +13,7 @@ import type { ExploreRequest } from './session.ts';
 /** Every mode has these. */
 export const commonOptions: OptionKinds = {
   allow: 'list',
+  include: 'list',
   timeout: 'value',
   'in-place': 'flag',
   out: 'value',
@@ -45,6 +46,7 @@ export function readSearch(parsed: ParsedOptions, defaultSearchMs: number | null
   return {
     ...readProgramOrCluster(parsed),
     ...variables,
+    ...readIncluded(parsed),
     isInPlace: parsed.flags.has('in-place'),
     seed: readQuantity(parsed, 'seed', (text) => (/^\d{1,12}$/.test(text) ? Number(text) : null), 'a whole number') ?? 0,
     maxRuns: maxRuns ?? (searchMs === null ? defaultRuns : null),

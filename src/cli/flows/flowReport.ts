@@ -3,7 +3,10 @@
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { outcomeOfAttempt } from '../../analysis/attribution/attempts.ts';
+import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
+import { packageSenderOf } from '../../analysis/attribution/commandSenders.ts';
 import { causesOfActivity, handlersOfSend, sendsOf, sendsOfActivity } from '../../analysis/attribution/handoffs.ts';
+import { countUnownedDuring } from '../../analysis/attribution/missingCommands.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { flowsWith, outputOfActivity, partsOfFlow, placeOfActivity } from '../../analysis/flows/flowTree.ts';
@@ -59,6 +62,9 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
   const wait = queueWaitOf(trace, span, send);
   const outcome = outcomeOfAttempt(trace, span, (cause) => cause.send === send);
   const failure = outcome === 'succeeded' ? null : failureOfActivity(trace, span);
+  const command = commandOfSpan(trace).get(span);
+  const sender = command && packageSenderOf(trace, command);
+  const unownedCommands = countUnownedDuring(trace, span);
   return {
     name: exactNameOf(trace, span),
     kind: spanKinds[spans.kind[span]!]!,
@@ -68,6 +74,8 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
     queuedNs: wait && wait.toNs - wait.fromNs,
     basis,
     place: failure?.location ?? placeOfActivity(trace, span),
+    ...(sender && { sender: { method: sender.method, package: sender.package } }),
+    ...(unownedCommands > 0 && { unownedCommands }),
     error: failure?.text ?? (isScriptMiss(trace, span) ? 'NOSCRIPT' : null),
     output: [...outputOfActivity(trace, span)],
     children: [],

@@ -2,6 +2,7 @@
 
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
+import { countUnownedDuring } from '../../analysis/attribution/missingCommands.ts';
 import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
@@ -13,6 +14,7 @@ import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { describeSharing, methodOfCommand } from '../../report/commandOwners.ts';
 import {
   describeQueueWait,
   describeResponse,
@@ -150,7 +152,10 @@ function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains:
     failure || describeCutOff(trace, span),
     describeRoutineAnswer(trace, span),
     describeStream(trace, span),
+    describeSharing(trace, span),
+    !isFirst && countUnownedDuring(trace, span) > 0 ? 'commands can be missing' : '',
     quote(lineToQuote(output, contains)),
+    methodOfCommand(trace, span),
     failure === '' ? formatLocation(placeOfActivity(trace, span), style) : '',
   ];
   const ns = isFirst ? durationOfFlow(trace, span) : endOfActivity(trace, span) - trace.spans.startNs.at(span);

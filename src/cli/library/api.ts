@@ -143,6 +143,10 @@ export interface Activity {
   readonly basis: 'recorded' | 'presumed';
   /** The line that threw its error, or else the line of its function or call. */
   readonly place: Place | null;
+  /** For a command: the function of a package that sent it. `method` is empty if it is anonymous. Absent if unknown. */
+  readonly sender?: { readonly method: string; readonly package: string };
+  /** For a request, job or test: how many commands and calls with an unknown owner were sent meanwhile. They can be missing from `children`. */
+  readonly unownedCommands?: number;
   readonly error: string | null;
   /** The lines that it printed. */
   readonly output: readonly string[];

@@ -7,7 +7,7 @@ import { findExploredCommand, readSchedule } from '../../host/explore/savedFailu
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type { OptionKinds, ParsedOptions } from '../../host/options/parseOptions.ts';
-import { readVariables, variablesOptions } from '../../host/options/readRecording.ts';
+import { readIncluded, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
@@ -41,6 +41,7 @@ export const replaySubcommand: Subcommand = {
     'in-place': 'flag',
     reset: 'value',
     allow: 'list',
+    include: 'list',
     ask: 'flag',
     timeout: 'value',
     node: 'value',
@@ -66,7 +67,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const isDebugged = flags.has('debug');
   const consent = readConsent(parsed, { isFirstRunUnguarded: times === null });
   const launch = { environment: process.env, node: values.get('node'), preload, scheduler, consent };
-  const request = { ...chooseCommand(parsed, file), ...variables, ...launch };
+  const request = { ...chooseCommand(parsed, file), ...variables, ...readIncluded(parsed), ...launch };
   const signal = await watchCancelation();
   const isInPlace = flags.has('in-place');
   if (isOfCluster(file)) {

@@ -160,7 +160,9 @@ export class SimulatedCluster {
   /** A package is either copied with the project, or linked. */
   #includedIn(inCopy: CommandRequest): Pick<LaunchContract, 'includedPaths'> {
     const { included, cwd } = this.#request;
-    return included ? { includedPaths: included.flatMap((path) => [resolve(cwd, path), resolve(inCopy.cwd, path)]) } : {};
+    const paths = included?.flatMap((path) => [resolve(cwd, path), resolve(inCopy.cwd, path)]) ?? [];
+    const includedPaths = [...new Set([...paths, ...(inCopy.includedPaths ?? [])])];
+    return includedPaths.length === 0 ? {} : { includedPaths };
   }
 
   #scratchContract(folder: string, inCopy: CommandRequest): LaunchContract {

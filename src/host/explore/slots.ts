@@ -16,7 +16,7 @@ import { findMissingInCopy } from './missingInCopy.ts';
 import { redirectPaths } from './redirectPaths.ts';
 import { ScratchCopy } from './scratchCopy.ts';
 
-type Content = 'variablesIn' | 'recordsOutput' | 'recordsNames';
+type Content = 'variablesIn' | 'includedPaths' | 'recordsOutput' | 'recordsNames';
 
 export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node' | 'preload' | Content> {
   /** Absolute path of the built scheduler. */
@@ -77,7 +77,7 @@ export class Slots {
   }
 
   #createRequest({ copy, logs, temporary }: Slot): CommandRequest {
-    const { command, environment: inherited } = this.#request;
+    const { command, environment: inherited, includedPaths } = this.#request;
     const cwd = copy?.root ?? this.cwd;
     const redirect = (text: string): string => (copy === undefined ? text : redirectPaths(text, copy.source, copy.target));
     const variables = Object.entries(inherited).filter(([name]) => !runnerVariables.test(name));
@@ -88,7 +88,9 @@ export class Slots {
       TMP: temporary,
       ...(copy && { PWD: cwd }),
     });
-    return { ...this.#request, command: command.map(redirect) as [string, ...string[]], cwd, environment };
+    // A package is either copied with the project, or linked.
+    const included = includedPaths && { includedPaths: [...new Set([...includedPaths, ...includedPaths.map(redirect)])] };
+    return { ...this.#request, ...included, command: command.map(redirect) as [string, ...string[]], cwd, environment };
   }
 
   /** For the output of a run that has failed. @throws HostError COPY_UNUSABLE if it has missed a file that only the copy lacks */

@@ -46,7 +46,7 @@ export function readRecordingOptions({ values, flags, lists }: ParsedOptions): R
     level,
     writeMode: parseWriteMode(values.get('write-mode')),
     limits,
-    ...(lists?.has('include') && { includedPaths: readIncludedPaths(lists.get('include')!) }),
+    ...readIncluded({ lists }),
     startPaused: flags.has('paused'),
     recordsOutput: !flags.has('no-output'),
     recordsNames: !flags.has('no-names'),
@@ -96,6 +96,11 @@ export function readChosenFields({ values, flags }: Pick<ParsedOptions, 'values'
 function requireNames(option: string, flags: ReadonlySet<string>): void {
   const conflict = ['no-names', 'no-output'].find((flag) => flags.has(flag));
   if (conflict !== undefined) throw new UsageError(`--${option} can't be used with --${conflict}, which records no names and no values`);
+}
+
+export function readIncluded({ lists }: { readonly lists?: ParsedOptions['lists'] | undefined }): Pick<RunRequest, 'includedPaths'> {
+  const paths = lists?.get('include');
+  return paths === undefined ? {} : { includedPaths: readIncludedPaths(paths) };
 }
 
 /** Returns real paths, because Node.js names each module by its real path. */

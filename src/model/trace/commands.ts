@@ -67,6 +67,8 @@ export interface Command {
   readonly writtenFor: SpanIndex;
   /** The user's line that was on the stack during the write; 0 if unknown, as for most commands. */
   readonly source: SourceIndex;
+  /** The functions of packages that were on the stack during the write, from the inside out. Absent if there are none, or beyond a budget. */
+  readonly stack?: readonly SourceIndex[];
   /** Only at level `full`, and not with `--no-names`. */
   readonly content?: CommandContent;
 }

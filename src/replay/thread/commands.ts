@@ -116,6 +116,12 @@ export class Commands {
     if (command !== undefined) command.content = this.#contents.read(record, recorded);
   }
 
+  takeStack({ command: id, first, second, third, fourth }: Observation<'commandStack'>): void {
+    const command = this.#open.get(-1 - id);
+    const stack = [first, second, third, fourth].filter((source) => source !== 0);
+    if (command !== undefined && stack.length > 0) command.stack = stack;
+  }
+
   #add(id: number, record: Observation<'command'>, textOf: (id: number) => number): ReplayedCommand {
     const { service, connection, role, source, step, ageNs, timeNs } = record;
     const { row, activity } = this.#activities.list.at(-1)!;

@@ -790,6 +790,7 @@ export class ThreadReplay implements Records {
     if (observation.kind === 'linePiped' || observation.kind === 'outputTags') return this.#takePipedLine(observation);
     if (observation.kind === 'command') return this.commands.take(observation, this.#recordedText);
     if (observation.kind === 'commandContent') return this.commands.takeContent(observation, this.#recordedText);
+    if (observation.kind === 'commandStack') return this.commands.takeStack(observation);
     if (observation.kind === 'thenableReturned' && this.commands.returns.take(observation)) return;
     if (observation.kind === 'answerHandled') return this.commands.onHandled();
     if (observation.kind === 'claim') return this.claims.add(observation.claim, this.state.stack.task, observation.activity);

@@ -10,7 +10,7 @@ import { type CallSites, topFrames } from './callSites.ts';
 import { type LoadedSources, maxMapLength } from './loadedSources.ts';
 import { readSource } from './sourceFiles.ts';
 import { parseSourceMap, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
-import type { Frame } from './stackCorrector.ts';
+import type { Frame, StackCorrector } from './stackCorrector.ts';
 import { findMessageEnd, framesTextOf, parseFrames, parseSyntaxErrorExcerpt } from './stackText.ts';
 
 export interface ErrorPlace {
@@ -158,6 +158,11 @@ export class ErrorPlaces {
     const sites = this.#callSites.current();
     for (let index = 0; index < sites.length; index++) if (corrector.locate(sites[index]!)?.script === script) return true;
     return false;
+  }
+
+  /** See `StackCorrector.packageCallersIn`. */
+  packageCallers(count: number): ReturnType<StackCorrector['packageCallersIn']> {
+    return this.#callSites.corrector.packageCallersIn(this.#callSites.current(), count);
   }
 
   /** The script of the package whose code has called Node.js; empty if user code has. */

@@ -1,6 +1,7 @@
 // Corrects the call sites of a stack: maps them to the original source and removes those that exist only because of the tracer.
 
 import { dirname, sep } from 'node:path';
+import { packageNameOf } from '../../model/packageName.ts';
 import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { makeRoom } from '../base/refusals.ts';
@@ -29,6 +30,8 @@ const methodNames = [
 type CallSiteMethods = Readonly<Record<(typeof methodNames)[number], Native | undefined>>;
 
 const maxCachedScripts = 2000;
+/** The classes of receivers that say nothing about a function. */
+const plainTypes: ReadonlySet<string> = new Set(['', 'Object', 'Function', 'Proxy', 'Module']);
 
 export interface Frame extends Position {
   /** Path or URL, as V8 names the script. */
@@ -140,6 +143,33 @@ export class StackCorrector {
       if (typeof script === 'string' && this.#isProgramScript(script)) return isInPackage(script) ? script : '';
     }
     return '';
+  }
+
+  /**
+   * The innermost call site of each package, up to the first one in user code. A named function is preferred to the callbacks above it.
+   * The names have their classes.
+   */
+  packageCallersIn(sites: readonly object[], count: number): { readonly frames: readonly Frame[]; readonly hasUserCode: boolean } {
+    const byPackage = new Map<string, object>();
+    let at = 0;
+    for (; at < sites.length && byPackage.size <= count; at++) {
+      const script = this.#scriptOf(sites[at]!);
+      if (typeof script !== 'string' || !this.#isProgramScript(script)) continue;
+      const name = packageNameOf(script);
+      if (name === undefined) break;
+      const known = byPackage.get(name);
+      const isBetter = known === undefined || (this.functionNameOf(known) === '' && this.functionNameOf(sites[at]!) !== '');
+      if (isBetter) byPackage.set(name, sites[at]!);
+    }
+    const frames = [...byPackage.values()].slice(0, count).flatMap((site) => this.#withClass(site) ?? []);
+    return { frames, hasUserCode: at < sites.length && byPackage.size <= count };
+  }
+
+  #withClass(site: object): Frame | undefined {
+    const frame = this.locate(site);
+    if (frame === undefined || frame.name === '' || frame.name.includes('.')) return frame;
+    const type = this.#call('getTypeName', site);
+    return typeof type === 'string' && !plainTypes.has(type) ? { ...frame, name: `${type}.${frame.name}` } : frame;
   }
 
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */

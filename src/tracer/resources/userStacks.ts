@@ -16,6 +16,8 @@ export type UserFrames = readonly Frame[] | undefined;
 
 /** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
 const costWithoutUserCode = 4;
+/** The same for a stack of {@link UserStacks.packageCallers} that adds little: it has a line of the user, or only a client. */
+const costWithoutSender = 8;
 const maxSkippedFrames = 32;
 
 export class UserStacks {
@@ -40,6 +42,14 @@ export class UserStacks {
     if (!this.#budget.hasRoom(share, this.#recorder.clock.time)) return refuse('stacks');
     const frames = this.places?.callers(count);
     this.#budget.use(share, frames?.length === 0 ? costWithoutUserCode : 1);
+    return frames;
+  }
+
+  /** The innermost function of each package on the stack; empty if the budget is spent. No finding depends on them. */
+  packageCallers(share: Share, count: number): readonly Frame[] {
+    if (this.places === undefined || !this.#budget.hasRoom(share, this.#recorder.clock.time)) return [];
+    const { frames, hasUserCode } = this.places.packageCallers(count);
+    this.#budget.use(share, hasUserCode || frames.length < 2 ? costWithoutSender : 1);
     return frames;
   }
 

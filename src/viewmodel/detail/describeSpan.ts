@@ -3,6 +3,8 @@
 import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
+import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
+import { packageSenderOf, senderWithoutLine } from '../../analysis/attribution/commandSenders.ts';
 import { describeParts, partsOfCall } from '../../analysis/calls/callParts.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../analysis/calls/retries.ts';
@@ -17,6 +19,7 @@ import { hasOutcome } from '../../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
+import { describeSharing } from '../../report/commandOwners.ts';
 import { describeStream } from '../../report/flowParts.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translateCount, translateText } from '../../text/translate.ts';
@@ -40,14 +43,12 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
   return {
     title: (spans.lane[span] < 0 ? spanName : exactNameOf)(index.trace, span) || word,
     kind: word,
-    source:
-      spanKinds[spans.kind[span]] === 'outgoing'
-        ? callerOf(index.trace, span).location
-        : sourceOrTask(index.trace, spans.source[span], task),
+    source: sourceOfSpan(index, span),
     facts: [
       ...activityFacts(index, span),
       ...levelFacts(index, span),
       ...packageFacts(index, span),
+      ...senderFacts(index, span),
       fact(t('duration'), t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs))),
       ...(spanKinds[spans.kind[span]] === 'stopped' ? [fact(t('start'), t('when the tracer first noticed the suspension'))] : []),
       ...callFacts(index, span, fromNs, toNs),
@@ -59,6 +60,22 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
     history: task >= 0 ? historyOfTask(index, task) : noHistory,
     messages: [],
   };
+}
+
+function sourceOfSpan({ trace }: TraceIndex, span: SpanIndex): Description['source'] {
+  const { kind, source, task } = trace.spans;
+  if (spanKinds[kind[span]] === 'outgoing') return callerOf(trace, span).location;
+  return senderWithoutLine(trace, commandOfSpan(trace).get(span))?.location ?? sourceOrTask(trace, source[span], task[span]);
+}
+
+function senderFacts({ trace }: TraceIndex, span: SpanIndex): Description['facts'] {
+  const command = commandOfSpan(trace).get(span);
+  const sender = command && packageSenderOf(trace, command);
+  const sharing = describeSharing(trace, span);
+  return [
+    ...(sender ? [fact(t('sent by'), [sender.method, sender.package].filter(Boolean).join(' · '))] : []),
+    ...(sharing === '' ? [] : [fact(t('batch'), sharing)]),
+  ];
 }
 
 /** The first lines about a request or test. */

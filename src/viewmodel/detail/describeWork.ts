@@ -14,6 +14,7 @@ import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { WorkRow, WorkTree } from '../../protocol/workTree.ts';
+import { describeUnowned } from '../../report/commandOwners.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -36,6 +37,7 @@ export function describeWork(index: TraceIndex, activity: SpanIndex): WorkTree {
     isWatched(trace, activity)
       ? t('At level watch, short calls and fast commands are missing.')
       : rows.length === 0 && describeNoWork(trace, activity),
+    describeUnowned(trace, activity),
   ];
   return { rows, note: notes.filter(Boolean).join(' ') };
 }

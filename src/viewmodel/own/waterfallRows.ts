@@ -13,6 +13,7 @@ import { ownerCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { describeUnowned } from '../../report/commandOwners.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { describeNoWork } from '../detail/describeWork.ts';
@@ -59,6 +60,8 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: reado
 function noteOn(trace: Trace, span: SpanIndex, count: number, shown: number): { readonly note?: string } {
   if (shown < count) return { note: t('Showing {0} of {1} rows.', formatCount(shown), formatCount(count)) };
   if (isWatched(trace, span)) return { note: t('At level watch, short calls and fast commands are missing.') };
+  const unowned = describeUnowned(trace, span);
+  if (unowned !== '') return { note: unowned };
   const isAlone = count === 1 && ownerCodes.has(trace.spans.kind[span]);
   return isAlone ? { note: describeNoWork(trace, span) } : {};
 }

@@ -2,10 +2,11 @@
 
 import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
-import { callsOf, sourceOfCommand } from '../../analysis/attribution/commandCalls.ts';
+import { callsOf } from '../../analysis/attribution/commandCalls.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
 import { tasksOfActivity } from '../../analysis/attribution/owners.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
+import { lineOfCommand } from '../../analysis/databases/describeCommands.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
@@ -73,7 +74,7 @@ export function lineOf(trace: Trace, span: SpanIndex): SourceLocation | null {
   const { spans, tasks } = trace;
   if (spans.kind[span] === spanCode.outgoing) return callerOf(trace, span).location;
   const command = commandOfSpan(trace).get(span);
-  if (command !== undefined) return sourceLocation(trace, sourceOfCommand(trace, command));
+  if (command !== undefined) return lineOfCommand(trace, command);
   let [source, longestNs] = [spans.source[span], -1];
   for (const task of tasksOfActivity(trace, span)) {
     // Work that goes on after the response is not what the request took.

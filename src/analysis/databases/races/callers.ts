@@ -13,6 +13,7 @@ import { isUserTask } from '../../../model/userCode.ts';
 import { findAncestor } from '../../ancestors.ts';
 import { allCallsOf } from '../../attribution/mergedCalls.ts';
 import { ownerAt } from '../../attribution/owners.ts';
+import { startsOf } from '../../attribution/startedSpans.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { columnOf, type RowAccess } from '../rowAccesses.ts';
 
@@ -28,6 +29,8 @@ export interface CalledAccess extends RowAccess {
   readonly callers: readonly Caller[];
   /** The request, job or handler for which they work; −1 if there is none. */
   readonly request: SpanIndex;
+  /** Set if no call of the user has sent it. Its caller is then a callback of a package, and only its request connects it with others. */
+  readonly isOfPackage?: true;
 }
 
 export interface Use extends ResultUse {
@@ -45,14 +48,19 @@ const maxLibrarySteps = 64;
 const knownUses = new WeakMap<CalledAccess, readonly Use[]>();
 const decodedOf = oncePerTrace(() => new Map<SourceIndex, readonly ResultUse[]>());
 
-/** Empty if its call is unknown. */
+/** Empty if neither its call nor its request is known. */
 export function withCallers(trace: Trace, access: RowAccess): readonly CalledAccess[] {
   const { command, sentNs } = access;
-  return allCallsOf(trace, command).map((call) => ({
-    ...access,
-    callers: callersOf(trace, call, sentNs),
-    request: requestAt(trace, call.task, sentNs),
-  }));
+  const calls = allCallsOf(trace, command);
+  const { owner, sharedWith = [], isDoubted } = startsOf(trace).get(command.span)!;
+  // A queue of a package has run it in the context of a call that has not waited for it.
+  if (isDoubted && calls[0]?.wait === -1 && command.asker?.task !== calls[0].task) return [];
+  if (calls.length > 0)
+    return calls.map((call) => ({ ...access, callers: callersOf(trace, call, sentNs), request: requestAt(trace, call.task, sentNs) }));
+
+  const task = command.asker?.task ?? command.writtenIn;
+  const requests = owner === null || task < 0 ? [] : [owner.span, ...sharedWith].filter((span) => servedCodes.has(trace.spans.kind[span]));
+  return requests.map((request) => ({ ...access, callers: [{ task, wait: -1, isWaiting: false }], request, isOfPackage: true }));
 }
 
 /** −1 if the task works for no request. */

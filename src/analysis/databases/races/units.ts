@@ -146,6 +146,7 @@ function precedesInUnit(first: CalledAccess, last: CalledAccess): boolean {
  * `Promise.all` do, or those of a worker's loop.
  */
 function commonCallOf({ waits }: Trace, first: CalledAccess, last: CalledAccess): TaskIndex {
+  if (first.isOfPackage || last.isOfPackage) return -1;
   for (const { task, wait } of last.callers)
     for (let depth = 0; depth < first.callers.length; depth++) {
       const caller = first.callers[depth];

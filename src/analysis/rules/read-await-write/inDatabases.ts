@@ -1,9 +1,10 @@
 // Words the races in databases.
 
-import { translatableText } from '../../../model/texts/translatableText.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { exactSourceOf } from '../../attribution/commandCalls.ts';
+import { senderWithoutLine } from '../../attribution/commandSenders.ts';
 import { detailOf, recordedGaps } from '../../coverage.ts';
 import { noteCutSearch } from '../../cutSearches.ts';
 import { accessOfCommand, transactionLimitsOf } from '../../databases/describeCommands.ts';
@@ -12,6 +13,7 @@ import { accessIn, mostSpecificCall, sourceInCall } from '../../databases/races/
 import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
 import { isWarning } from '../../databases/races/findRowRaces.ts';
+import { includeOptionFor } from '../../databases/races/includeOption.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import type { Access, Severity } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
@@ -84,15 +86,16 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
   const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
   const message = messageOf(trace, race, isCauseOfFailure);
   const trial = trialOf(trace, race);
+  const sender = senderWithoutLine(trace, write.command);
   return {
     severity: severityOf(race),
     message: trial === undefined ? message : messageOfTrial(trace, trial, race, message),
-    suggestion: adviceFor(race),
+    suggestion: adviseInclude(trace, race) ?? adviceFor(race),
     ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
     // Each route has its own evidence, also if it shares its line with others.
     subject: trial === undefined ? read.statement.table : `${read.statement.table} ${routeOf(trace, trial)}`,
     location: accessIn(trace, write, call).location,
-    name: nameOfTask(trace, call),
+    name: sender === null ? nameOfTask(trace, call) : sender.method || sender.package,
     calls: [call, rival],
     read: exactAccessIn(trace, read, callOf(read)),
     write: ofWrite,
@@ -106,6 +109,17 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
   };
 }
 
+/** Null unless it is the code of a package that decides whether a race has done harm. */
+function adviseInclude(trace: Trace, race: RowRace): TranslatableText | null {
+  if (race.isHarmful) return null;
+  const option = includeOptionFor(trace, [race.read, race.write]);
+  if (option !== null)
+    return translatableText('Whether that does harm depends on the code of a package. To check it, run again with {0}', option);
+  return race.write.isOfPackage
+    ? translatableText('Whether that does harm depends on the code of a package. To check it, run again with --include and its folder.')
+    : null;
+}
+
 function severityOf(race: RowRace): Severity {
   if (!isWarning(race)) return 'information';
   const isProven = race.rows === 'same' && !race.mayBeConstrained;
@@ -115,7 +129,9 @@ function severityOf(race: RowRace): Severity {
 /** Without a location if only its function is known. */
 function exactAccessIn(trace: Trace, access: CalledAccess, call: TaskIndex): Access {
   const found = accessIn(trace, access, call);
-  return sourceInCall(trace, access.callers, call) !== 0 || exactSourceOf(trace, access.command) !== 0
+  return sourceInCall(trace, access.callers, call) !== 0 ||
+    exactSourceOf(trace, access.command) !== 0 ||
+    senderWithoutLine(trace, access.command) !== null
     ? found
     : { ...found, location: null };
 }

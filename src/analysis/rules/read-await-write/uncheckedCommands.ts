@@ -7,12 +7,14 @@ import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
 import { lineOfCommand } from '../../databases/describeCommands.ts';
 import { findRowRaces } from '../../databases/races/findRowRaces.ts';
+import { includeOptionFor } from '../../databases/races/includeOption.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
+import { unitsOf } from '../../databases/races/units.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
 import { readingOf } from '../../databases/statements/readings.ts';
 import { isQueueScript } from '../../databases/statements/readRedis.ts';
 import { observationsOf } from '../../observations.ts';
-import { callerOf } from '../../services/transactions.ts';
+import { trialsOf } from '../../trials/trials.ts';
 
 const maxNamed = 3;
 
@@ -50,8 +52,17 @@ export function noteUncheckedCommands(trace: Trace): void {
   const accesses = rowAccessesOf(trace);
   const changedTables = new Set(accesses.filter(hasChanged).map(({ table }) => table));
   const relevant = accesses.filter((each) => (isWrite(each) ? hasChanged(each) : changedTables.has(each.table)));
-  const withoutCall = relevant.map(({ command }) => command).filter((command) => callerOf(trace, command) < 0);
-  note(trace, 'These statements belong to no known call of your code, and were not checked for races', withoutCall);
+  const checked = new Set(unitsOf(trace).accesses.map(({ command }) => command));
+  const withoutCall = relevant.map(({ command }) => command).filter((command) => !checked.has(command));
+  note(trace, 'These statements belong to no known call or request, and were not checked for races', withoutCall);
+  if (trialsOf(trace).length > 0) notePackages(trace);
+}
+
+/** Two copies of a request that write after a read are judged by what their code does with that read. */
+function notePackages(trace: Trace): void {
+  const option = includeOptionFor(trace, unitsOf(trace).accesses.filter(hasChanged));
+  if (option !== null)
+    noteUnchecked(trace, `A package has sent writes, and what it does with its reads is unknown. To check that, add ${option}`);
 }
 
 function note(trace: Trace, reason: string, commands: readonly Command[]): void {

@@ -57,6 +57,7 @@ Options (must come before the program)
   --variables    Record values in their traces, for "why"
   --variables-in GLOB
                  Record values only in these files, as for "run"
+  --include PATH Trace the files below PATH as your code, as for "run"
   --json         Print one JSON object
   --markdown     Print Markdown, for CI or a coding agent
   --progress     Print the progress to stderr, even if that is not a terminal

@@ -1,6 +1,7 @@
 // `explore --duplicate`: says what it will do, runs the experiment, and prints its report.
 
 import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
+import { readIncluded } from '../../../host/options/readRecording.ts';
 import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { hasUncheckedWrites } from '../../../model/schedule/duplicationReport.ts';
 import { duplicationDetails, duplicationHeadline } from '../../../report/duplicateSearch.ts';
@@ -37,6 +38,8 @@ Options (must come before the command)
   --start COMMAND  Also start this server, as for "run"
   --allow NAME     Let the program reach this host, or start this program.
                    Repeat it for each. By default, both are blocked
+  --include PATH   Trace the files below PATH as your code, to judge the
+                   statements of a package
   --ask            Start only after "y" on the standard input
   --out FILE       Write the trace to FILE
   --timeout 5m     End the program after this time
@@ -59,6 +62,7 @@ async function exploreDuplicates(parsed: ParsedOptions, installation: Installati
   const limitMs = readMs(parsed, 'timeout');
   const request = {
     ...readProgramOrCluster(parsed),
+    ...readIncluded(parsed),
     consent: readConsent(parsed),
     isInPlace: flags.has('in-place'),
     reset: readReset(parsed),

@@ -7,6 +7,7 @@ import { minBlockedNs } from '../../../model/trace/commands.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
+import { commandStacksOf } from './commandStacks.ts';
 import { type ContentRecorder, contentsOf } from './content/contentRecorder.ts';
 import type { Draft } from './content/draft.ts';
 import { type Statement, unnamed } from './decoder.ts';
@@ -97,6 +98,7 @@ export class CommandRecorder {
     const needsLine = statement.role === 'begin' || statement.role === 'blocking';
     if (!needsLine && !this.#budget.take(command.sentNs)) return;
     this.#write(address, command, 'sent', needsLine ? this.#currentSite(statement.role) : 0);
+    if (statement.role !== 'connect') commandStacksOf(this.#tracer).record(command.id);
   }
 
   /**

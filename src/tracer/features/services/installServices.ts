@@ -13,6 +13,7 @@ import { tcpIdentity } from '../messages/socketIdentity.ts';
 import type { StreamHandle } from '../messages/stream.ts';
 import { streamsOf } from '../messages/streams.ts';
 import { CommandRecorder } from './commandRecorder.ts';
+import { commandStacksOf } from './commandStacks.ts';
 import type { Conversation } from './decoder.ts';
 import { Polls } from './polls.ts';
 import { isPostgresNegotiation, isPostgresTermination } from './postgres.ts';
@@ -31,6 +32,8 @@ export const serviceCommands: Feature = {
   start(tracer) {
     const services = new Services(tracer);
     tracer.polling = services;
+    const stacks = commandStacksOf(tracer);
+    tracer.resources.onInit('services', ['TickObject'], (_asyncId, _type, tick) => stacks.onTickQueued(tick));
     return {
       socketWriting: (socket, isList, data, encoding) => services.writing(socket as NodeSocket, isList, data, encoding),
       handleEnding: (handle) => services.closing(handle),

@@ -17,6 +17,7 @@ import type { Tracer } from '../../../sources/feature.ts';
 import type { SqliteLibrary } from '../../../sources/sqlite.ts';
 import { RequestBudget } from '../../requests/requestBudget.ts';
 import { noteOmitted, slowNs } from '../commandRecorder.ts';
+import { commandStacksOf } from '../commandStacks.ts';
 import { contentsOf } from '../content/contentRecorder.ts';
 import { unnamed } from '../decoder.ts';
 import { type Connection, type Execution, nameQuery, pragma, type Query } from './query.ts';
@@ -124,6 +125,7 @@ export class QueryRecorder {
     };
     recorder.hasCommands = true;
     recorder.observe('command', site, fields, true);
+    if (site === 0) commandStacksOf(this.#tracer).record(command);
     if (statement !== pragma) guarded('SQLite', () => this.#writeContent(command, call, result, error));
     fields.step = error === '' ? 'succeeded' : 'failed';
     recorder.observe('command', 0, fields, true);

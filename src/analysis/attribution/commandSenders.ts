@@ -1,0 +1,56 @@
+// Names the function of a package that has sent a command.
+//
+// A stack passes through a client, a mapper, an application and its framework. All statements leave a mapper through the same few
+// functions, so the sender is in the package whose functions differ most among the commands of the trace.
+
+import { taskCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { innermostPackageOf } from '../../model/packageName.ts';
+import { type Command, isSynchronous } from '../../model/trace/commands.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { exactSourceOf } from './commandCalls.ts';
+import { sentAt } from './commandFacts.ts';
+
+export interface PackageSender {
+  /** As in `OrderService.addItem`; empty if the function is anonymous. */
+  readonly method: string;
+  readonly package: string;
+  readonly source: SourceIndex;
+  readonly location: SourceLocation;
+}
+
+/** Null if its stack was not read, or is that of other work. */
+export function packageSenderOf(trace: Trace, command: Command): PackageSender | null {
+  if (command.stack === undefined || !isOwnStack(trace, command)) return null;
+  const varietyOf = (source: SourceIndex): number => sitesByPackage(trace).get(packageOf(trace, source))?.size ?? 0;
+  const source = command.stack.reduce((best, each) => (varietyOf(each) >= varietyOf(best) ? each : best));
+  const location = sourceLocation(trace, source);
+  return location && { method: nameOfSource(trace, source), package: packageOf(trace, source), source, location };
+}
+
+/** Like {@link packageSenderOf}, but null if a line of the user says where the command comes from. */
+export function senderWithoutLine(trace: Trace, command: Command | undefined): PackageSender | null {
+  return command?.stack === undefined || exactSourceOf(trace, command) !== 0 ? null : packageSenderOf(trace, command);
+}
+
+/** A pool writes a queued command on the stack of the code that has freed a connection. */
+function isOwnStack(trace: Trace, command: Command): boolean {
+  const { asker, writtenIn } = command;
+  if (asker === null) return isSynchronous(command);
+  if (asker.task === writtenIn || asker.atNs > sentAt(trace, command)) return true;
+  return trace.tasks.kind[writtenIn] === taskCode.tick && trace.tasks.parent[writtenIn] === asker.task;
+}
+
+function packageOf({ sources, strings }: Trace, source: SourceIndex): string {
+  return innermostPackageOf(strings[sources.file[source]]) ?? '';
+}
+
+const sitesByPackage = oncePerTrace((trace) => {
+  const sites = new Set((trace.commands ?? []).flatMap((command) => (command.stack && isOwnStack(trace, command) ? command.stack : [])));
+  const byPackage = new Map<string, Set<SourceIndex>>();
+  for (const source of sites) entryOf(byPackage, packageOf(trace, source), () => new Set()).add(source);
+  return byPackage;
+});

@@ -1,0 +1,38 @@
+// Counts the commands and outgoing calls that may belong to a request, although their owner is unknown.
+
+import { ownerCodes, taskCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isWatched } from '../coverage.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { callsOf } from './commandCalls.ts';
+import { commandOfSpan } from './commandFacts.ts';
+import { ownerOfStart } from './remoteWork.ts';
+import { type StartedSpan, startsOf } from './startedSpans.ts';
+
+/** Those that its thread has sent while it was open. 0 for other spans than requests, jobs and tests. O(log commands). */
+export function countUnownedDuring(trace: Trace, activity: SpanIndex): number {
+  const { kind, thread, startNs, endNs } = trace.spans;
+  const times = ownerCodes.has(kind[activity]) ? (unownedOf(trace).get(thread[activity]) ?? []) : [];
+  const countUntil = (atNs: number): number => countBefore(times.length, (at) => !(startNs.at(times[at].span) > atNs));
+  return countUntil(endNs.at(activity)) - countUntil(startNs.at(activity));
+}
+
+/** By thread, in the order of their starts. */
+const unownedOf = oncePerTrace((trace) => {
+  const { thread, startNs } = trace.spans;
+  const unowned = [...startsOf(trace).values()].filter((start) => mayBeOfRequest(trace, start) && ownerOfStart(trace, start) === null);
+  unowned.sort((a, b) => startNs.at(a.span) - startNs.at(b.span));
+  return Map.groupBy(unowned, ({ span }) => thread[span]);
+});
+
+/** Work in the background, such as a poller, has a promise or a call that shows its context. A command with a callback has neither. */
+function mayBeOfRequest(trace: Trace, { span, isDoubted }: StartedSpan): boolean {
+  const command = commandOfSpan(trace).get(span);
+  if (command === undefined) return isDoubted === true;
+  if (command.role === 'connect' || command.role === 'blocking' || isWatched(trace, span)) return false;
+  if (isDoubted) return true;
+  const isFromSocket = command.asker === null || trace.tasks.kind[command.asker.task] === taskCode.io;
+  return isFromSocket && !callsOf(trace).byCommand.has(command);
+}
