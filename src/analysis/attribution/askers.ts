@@ -87,8 +87,10 @@ export function mayBeRelease(trace: Trace, command: Command): boolean {
   const { context, response, turn } = linksOf(trace);
   const writing = sliceAt(trace, command.writtenIn, sentAt(trace, command));
   if (writing < 0 || context[writing] === contextOfAsker(trace, command)) return false;
-  if (handoversOf(trace).continued.has(command.span)) return true;
   const [previous, next] = neighborsOf(trace).get(command)!;
+  // A client that was busy with a command of the same request has queued this one.
+  if (context[writing] < 0 && previous?.asker && contextOfAsker(trace, previous) === contextOfAsker(trace, command)) return false;
+  if (handoversOf(trace).continued.has(command.span)) return true;
   if (previous?.writtenIn === command.writtenIn || next?.writtenIn === command.writtenIn) return false;
   // A new connection first serves the request that has opened it.
   const opener = previous?.role === 'connect' && context[writing] < 0 ? ownerOf(trace, command.writtenIn) : null;

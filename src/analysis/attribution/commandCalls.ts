@@ -1,6 +1,6 @@
 // Decides which call of the user has caused each command. Async context can't tell: pools and queues send in that of another call.
 
-import { functionCodes, outcomeCode } from '../../model/codes.ts';
+import { functionCodes, outcomeCode, servedCodes } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
@@ -15,7 +15,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { answerThatEnded } from './answerCauses.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
 import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
-import { ownerOf } from './owners.ts';
+import { ownerOf, recordedOwnerAt } from './owners.ts';
 
 type Call = UserCall & { readonly basis: Basis };
 
@@ -45,6 +45,7 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
       if (command.writer !== null) calls.byCommand.set(command, runningCall(trace, command, command.writer));
       continue;
     }
+    if (isOutsideOfJob(trace, command)) continue;
     const answered = command.answered && withBasis(trace, command, command.answered);
     if (answered === null) {
       if (command.isFollowed && !command.isAnswered) unanswered.push(command);
@@ -60,6 +61,14 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   for (const own of calls.byWait.values()) own.sort((a, b) => sentAt(trace, a) - sentAt(trace, b));
   return calls;
 });
+
+/** The code that has started a worker is above all its jobs, but has not sent their commands. */
+function isOutsideOfJob(trace: Trace, { asker, answered }: Command): boolean {
+  if (asker === null || answered === null || asker.task === answered.task) return false;
+  const job = recordedOwnerAt(trace, asker.task, asker.atNs);
+  if (!servedCodes.has(trace.spans.kind[job]) || trace.tasks.createdNs.at(answered.task) >= trace.spans.startNs.at(job)) return false;
+  return recordedOwnerAt(trace, answered.task, asker.atNs) !== job;
+}
 
 /** The call has a wait only if a library has run the command during that wait. */
 function runningCall(trace: Trace, command: Command, writer: UserCall): Call {
