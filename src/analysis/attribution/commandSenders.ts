@@ -3,15 +3,17 @@
 // A stack passes through a client, a mapper, an application and its framework. All statements leave a mapper through the same few
 // functions, so the sender is in the package whose functions differ most among the commands of the trace.
 
+import { awaitedWorkOf } from './awaitedWork.ts';
+import { recordedOwnerAt } from './owners.ts';
 import { taskCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { innermostPackageOf } from '../../model/packageName.ts';
-import { type Command, isSynchronous } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous, type UserCall } from '../../model/trace/commands.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { exactSourceOf } from './commandCalls.ts';
+import { callsOf, exactSourceOf } from './commandCalls.ts';
 import { sentAt } from './commandFacts.ts';
 
 export interface PackageSender {
@@ -31,16 +33,27 @@ export function packageSenderOf(trace: Trace, command: Command): PackageSender |
   return location && { method: nameOfSource(trace, source), package: packageOf(trace, source), source, location };
 }
 
-/** Like {@link packageSenderOf}, but null if a line of the user says where the command comes from. */
+/** Like {@link packageSenderOf}, but null if the code of the user says where the command comes from. */
 export function senderWithoutLine(trace: Trace, command: Command | undefined): PackageSender | null {
-  return command?.stack === undefined || exactSourceOf(trace, command) !== 0 ? null : packageSenderOf(trace, command);
+  if (command?.stack === undefined || exactSourceOf(trace, command) !== 0) return null;
+  const call = callsOf(trace).byCommand.get(command);
+  return call === undefined || isOnlyPassedOn(trace, command, call) ? packageSenderOf(trace, command) : null;
+}
+
+/** A middleware has called the next one and ended, while the request waits for the command. */
+function isOnlyPassedOn(trace: Trace, command: Command, { task }: UserCall): boolean {
+  const hasEnded = task !== command.asker?.task && trace.tasks.settledNs.at(task) < sentAt(trace, command);
+  return hasEnded && awaitedWorkOf(trace).responses.has(command.span);
 }
 
 /** A pool writes a queued command on the stack of the code that has freed a connection. */
 function isOwnStack(trace: Trace, command: Command): boolean {
   const { asker, writtenIn } = command;
   if (asker === null) return isSynchronous(command);
-  if (asker.task === writtenIn || asker.atNs > sentAt(trace, command)) return true;
+  if (asker.task === writtenIn) return true;
+  // The client of MongoDB creates the promise of a response after the write.
+  const sentNs = sentAt(trace, command);
+  if (asker.atNs > sentNs) return recordedOwnerAt(trace, asker.task, asker.atNs) === recordedOwnerAt(trace, writtenIn, sentNs);
   return trace.tasks.kind[writtenIn] === taskCode.tick && trace.tasks.parent[writtenIn] === asker.task;
 }
 

@@ -182,10 +182,12 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
 }
 
 function overlapLines({ findings }: CheckReport, trace: string, style: TextStyle): readonly string[] {
-  const count = findings.filter(({ isUnproven }) => isUnproven).length;
+  const overlaps = findings.filter(({ isUnproven }) => isUnproven);
+  const count = overlaps.length;
   if (count === 0) return [];
   const text = `Calls overlapped in a database at ${formatQuantity(count, 'line')}, with no sign of harm: trace-concurrency check ${trace}`;
-  return [style.colors.dim(`${indent}${text}`)];
+  const inPackage = overlaps.find(({ suggestion }) => suggestion?.includes('--include'))?.suggestion;
+  return [style.colors.dim(`${indent}${text}`), ...(inPackage ? indented(inPackage, style) : [])];
 }
 
 function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {

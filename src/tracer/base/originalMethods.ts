@@ -10,7 +10,8 @@ type Methods = Readonly<Record<PropertyKey, Method | undefined>>;
 
 const { setPrototypeOf } = Object;
 /** The tracer replaces `toString` of functions itself. */
-const { bind, toString: functionText } = Function.prototype;
+export const functionText: () => string = Function.prototype.toString;
+const { bind } = Function.prototype;
 const { isRegExp } = util.types;
 const toObject = Object;
 const OriginalRegExp = RegExp;

@@ -138,6 +138,7 @@ const inOtherTests = {
   'e2e/simulation/innerFaults.test.ts': ['simulatedDelivery'],
   'e2e/messages/messageNames.test.ts': ['messageField'],
   'e2e/backends/serviceCommands.test.ts': ['command', 'answerHandled', 'serviceOpened', 'serviceClosed', 'commandContent'],
+  'e2e/backends/packageCommands.test.ts': ['commandStack'],
   'e2e/backends/streamedResponses.test.ts': ['responseStreamed'],
   'e2e/timing/stageStates.test.ts': ['streamPiped', 'stageState'],
   'e2e/backends/outgoingCalls.test.ts': ['link'],

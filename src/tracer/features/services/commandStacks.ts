@@ -1,10 +1,11 @@
 // Records which functions of packages have sent a command, from the stack of its write.
 //
 // A pool can write in a tick of its own, whose stack has nothing but the pool. After such a write, the stack is also read when a tick
-// with a callback of that name is queued.
+// with the same callback is queued.
 
+import { functionText } from '../../base/originalMethods.ts';
 import { innermostPackageOf } from '../../../model/packageName.ts';
-import { getOwnPropertyDescriptor, isProxy, SafeWeakMap } from '../../base/intrinsics.ts';
+import { apply, getOwnPropertyDescriptor, isProxy, SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { Share } from '../../resources/stackBudget.ts';
@@ -12,20 +13,22 @@ import { shared, type Tracer } from '../../sources/feature.ts';
 
 /** That of the client, and one for each field of the observation. */
 const maxPackages = 5;
+const maxWriters = 8;
 
 export class CommandStacks {
   readonly #tracer: Tracer;
   readonly #share = new Share('huge');
   readonly #queued = new SafeWeakMap<object, readonly Frame[]>();
-  /** Of the callback of the last tick that has written a command. */
-  #tickName = '';
+  /** The callbacks of the ticks that have written commands. See {@link identifyCallback}. */
+  readonly #writers = new Set<string>();
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
   }
 
   onTickQueued(tick: object): void {
-    if (this.#tickName !== '' && this.#isWanted && callbackNameOf(tick) === this.#tickName) this.#queued.set(tick, this.#readStack());
+    if (this.#writers.size === 0 || !this.#isWanted) return;
+    if (this.#writers.has(identifyCallback(tick))) this.#queued.set(tick, this.#readStack());
   }
 
   /** To be called during the write, after the record of the command. */
@@ -33,10 +36,10 @@ export class CommandStacks {
     if (!this.#isWanted) return;
     const { recorder, resources, stacks } = this.#tracer;
     const resource = resources.current();
-    const tickName = callbackNameOf(resource);
+    const callback = identifyCallback(resource);
     const queued = this.#queued.get(resource);
-    if (tickName !== '') this.#tickName = tickName;
-    if (tickName !== '' && !queued?.length) return;
+    if (callback !== '' && this.#writers.size < maxWriters) this.#writers.add(callback);
+    if (callback !== '' && !queued?.length) return;
 
     const frames = firstOfEachPackage([...this.#readStack(), ...(queued ?? [])]);
     if (frames.length < 2) return;
@@ -59,11 +62,12 @@ export class CommandStacks {
 
 export const commandStacksOf: (tracer: Tracer) => CommandStacks = shared((tracer) => new CommandStacks(tracer));
 
-/** Empty unless it is a tick with a named callback. */
-function callbackNameOf(resource: object): string {
+/** A pool creates the callback anew for each tick, so its name or its text stands for it. Empty for other resources than ticks. */
+function identifyCallback(resource: object): string {
   const callback = dataProperty(resource, 'callback');
-  const name: unknown = typeof callback === 'function' && !isProxy(callback) ? getOwnPropertyDescriptor(callback, 'name')?.value : '';
-  return typeof name === 'string' ? name : '';
+  if (typeof callback !== 'function' || isProxy(callback)) return '';
+  const name: unknown = getOwnPropertyDescriptor(callback, 'name')?.value;
+  return typeof name === 'string' && name !== '' ? name : apply(functionText, callback, []);
 }
 
 function firstOfEachPackage(frames: readonly Frame[]): readonly Frame[] {

@@ -1,0 +1,127 @@
+// Commands and outgoing calls that only packages handle belong to their requests, or are unknown.
+
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { commandsOf, nameOf } from '../../../src/analysis/attribution/commandFacts.ts';
+import { packageSenderOf } from '../../../src/analysis/attribution/commandSenders.ts';
+import { ownerOfStart } from '../../../src/analysis/attribution/remoteWork.ts';
+import { startsOf } from '../../../src/analysis/attribution/startedSpans.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
+import { ownCallsOf } from '../../../src/analysis/workload/ownCalls.ts';
+import { reportFlow } from '../../../src/cli/flows/flowReport.ts';
+import { spanCode } from '../../../src/model/codes.ts';
+import type { Trace } from '../../../src/model/trace/trace.ts';
+import { translateText } from '../../../src/text/translate.ts';
+import { anySpeed } from '../../support/anySpeed.ts';
+import { startFakeRedis } from '../../support/fakeRedis.ts';
+import { projectWith } from '../../support/ownerPrograms.ts';
+import { traceOfRun } from '../../support/storedRuns.ts';
+
+/** With the number of commands or calls of their four requests. */
+const known = { pool: 8, checkout: 8, all: 16, mutex: 4, resolvedFirst: 4, cache: 1, unawaited: 4, call: 4 };
+const doubtful = { leftover: 4, callback: 4, queue: 8, background: 8, leader: 4, queuedCall: 4 };
+
+async function prepare(): Promise<NodeJS.ProcessEnv> {
+  const other = createServer((_request, response) => response.end());
+  onTestFinished(() => void other.close());
+  await once(other.listen(0, '127.0.0.1'), 'listening');
+  return { REDIS_PORT: String(await startFakeRedis()), OTHER_URL: `http://127.0.0.1:${(other.address() as AddressInfo).port}` };
+}
+
+let served: Promise<Trace> | undefined;
+function servedTrace(): Promise<Trace> {
+  const args = ['--level=full', 'app.cjs', ...Object.keys(known), ...Object.keys(doubtful), 'batch'];
+  served ??= traceOfRun({ files: projectWith('app.cjs', 'client', 'framework'), args, thresholds: anySpeed, prepare });
+  return served;
+}
+
+const nameOfSpan = ({ strings, spans }: Trace, span: number): string => strings[spans.name[span]];
+
+function requestsOf(trace: Trace, kind: string): readonly number[] {
+  const all = Array.from({ length: trace.spans.count }, (_, span) => span);
+  return all.filter((span) => trace.spans.kind[span] === spanCode.request && nameOfSpan(trace, span).startsWith(`GET /${kind}/`));
+}
+
+/** For each command and call of a kind: whether its owner is right, wrong or unknown. */
+function verdictsOf(trace: Trace, kind: string): readonly string[] {
+  const ofClient = [...startsOf(trace).keys()].filter((span) => /^GET [^/]+\/\w+\/\w+$/.test(nameOfSpan(trace, span)));
+  const times = ofClient.map((span) => ({ kind: nameOfSpan(trace, span).split('/')[1], ns: trace.spans.startNs.at(span) }));
+  const kindAt = (ns: number) => times.findLast((each) => each.ns <= ns)?.kind;
+  const own = [...startsOf(trace).values()].filter(({ span }) => !ofClient.includes(span) && kindAt(trace.spans.startNs.at(span)) === kind);
+  return own.map((start) => {
+    const owner = ownerOfStart(trace, start);
+    const name = nameOfSpan(trace, start.span).split(/[ /]/).at(-1)!.toLowerCase();
+    if (owner === null) return 'unknown';
+    return nameOfSpan(trace, owner.span) === `GET /${kind}/${name}` ? 'right' : 'wrong';
+  });
+}
+
+describe('the owner of what a package sends', () => {
+  it.each(Object.entries(known))('is known with %s', async (kind, count) => {
+    expect(verdictsOf(await servedTrace(), kind)).toEqual(Array(count).fill('right'));
+  });
+
+  it.each(Object.entries(doubtful))('is never wrong with %s', async (kind, count) => {
+    const verdicts = verdictsOf(await servedTrace(), kind);
+    expect(verdicts).toHaveLength(count);
+    expect(verdicts).not.toContain('wrong');
+  });
+
+  it('is each request that has waited for a batch', async () => {
+    const trace = await servedTrace();
+    const children = requestsOf(trace, 'batch').map((span) => reportFlow(trace, span).children.map(({ name }) => name));
+    expect(children).toEqual(Array(4).fill(['Redis DBSIZE']));
+  });
+
+  it('can be unknown, which only the requests of that time say', async () => {
+    const trace = await servedTrace();
+    const flows = requestsOf(trace, 'queue').map((span) => reportFlow(trace, span));
+    expect(flows.filter(({ unownedCommands, summary }) => unownedCommands! > 0 && summary.includes('can be missing'))).toHaveLength(4);
+    expect(requestsOf(trace, 'pool').map((span) => reportFlow(trace, span).unownedCommands)).toEqual(Array(4).fill(undefined));
+  });
+});
+
+describe('the sender of a command', () => {
+  const sendersOf = (trace: Trace, kind: string) =>
+    requestsOf(trace, kind).flatMap((span) => reportFlow(trace, span).children.map(({ sender }) => sender));
+
+  it('is the method of the package above the client, also in the parts of time', async () => {
+    const trace = await servedTrace();
+    expect(sendersOf(trace, 'checkout')).toEqual(Array(8).fill({ method: 'Orders.load', package: 'framework' }));
+    const [{ label }] = ownCallsOf(trace, requestsOf(trace, 'checkout')[0]);
+    expect(label).toMatchObject({ name: 'Orders.load', location: { file: expect.stringContaining('framework/index.js') } });
+  });
+
+  it('is known if the pool writes in a tick', async () => {
+    expect(sendersOf(await servedTrace(), 'mutex').at(-1)).toEqual({ method: 'send', package: 'framework' });
+  });
+
+  it('is not the code that has freed its connection', async () => {
+    const trace = await servedTrace();
+    const foreign = commandsOf(trace).filter(({ stack, asker, writtenIn }) => stack && trace.tasks.parent[writtenIn] !== asker?.task);
+    const queued = foreign.filter(({ asker, writtenIn }) => asker?.task !== writtenIn);
+    expect(queued.map((command) => nameOf(trace, command))).not.toEqual([]);
+    expect(queued.flatMap((command) => packageSenderOf(trace, command) ?? [])).toEqual([]);
+  });
+});
+
+describe('a lost update within a package', () => {
+  const racesOf = async (...args: readonly string[]) => {
+    const files = projectWith('count.cjs', 'client', 'counter');
+    const trace = await traceOfRun({ files, args: ['--level=full', 'count.cjs', ...args], thresholds: anySpeed, prepare });
+    return collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
+  };
+
+  it('is information, with the option that checks it', async () => {
+    const [race, ...others] = await racesOf();
+    expect([race.severity, others]).toEqual(['information', []]);
+    expect(race.related[0].location).toMatchObject({ file: expect.stringContaining('counter/index.js'), line: 19 });
+    expect(translateText(race.suggestion!)).toMatch(/ --include node_modules\/counter$/);
+  });
+
+  it('is no finding for requests in sequence on one connection', async () => {
+    expect(await racesOf('inTurn')).toEqual([]);
+  });
+});
