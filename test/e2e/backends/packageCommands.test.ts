@@ -46,7 +46,7 @@ it('explore takes --include, and replay records the package with it', async () =
   const options = ['--allow', `127.0.0.1:${project.port}`, ...include];
   const explored = await runCliHere(project, 'explore', '--runs', '1', '--out', 'saved.json', ...options, 'count.cjs');
   expect(explored.code).toBe(0);
-  await runCliHere(project, 'replay', '--trace', 'replayed.ctrace', ...options, 'saved.json');
+  await runCliHere(project, 'replay', '--trace', 'replayed.ctrace', ...options, 'saved-passing.schedule.json');
   const findings = collectFindings(loadTrace(join(project.cwd, 'replayed.ctrace')).trace);
   expect(findings.filter(({ rule }) => rule === 'read-await-write')).toMatchObject([{ severity: 'error' }]);
 });
