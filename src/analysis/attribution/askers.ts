@@ -18,7 +18,7 @@ import { awaitedWorkOf } from './awaitedWork.ts';
 import { askingSlice } from './batches.ts';
 import { connectionsOf, sentAt } from './commandFacts.ts';
 import { contextOfAsker, firstReaction, handoversOf, isContested } from './handovers.ts';
-import { isSharedHandle, ownerOf } from './owners.ts';
+import { isSharedHandle, recordedOwnerAt } from './owners.ts';
 import { servedInLoops } from './servingLoops.ts';
 import { isHandedOver, linksOf, sliceAt } from './sliceLinks.ts';
 
@@ -93,8 +93,10 @@ export function mayBeRelease(trace: Trace, command: Command): boolean {
   if (handoversOf(trace).continued.has(command.span)) return true;
   if (previous?.writtenIn === command.writtenIn || next?.writtenIn === command.writtenIn) return false;
   // A new connection first serves the request that has opened it.
-  const opener = previous?.role === 'connect' && context[writing] < 0 ? ownerOf(trace, command.writtenIn) : null;
-  if (opener !== null) return opener.span !== contextOfAsker(trace, command);
+  const { parent, createdNs } = trace.tasks;
+  const isFirst = previous?.role === 'connect' && context[writing] < 0;
+  const opener = isFirst ? recordedOwnerAt(trace, parent[command.writtenIn], createdNs.at(command.writtenIn)) : -1;
+  if (opener >= 0) return opener !== contextOfAsker(trace, command);
   if (context[writing] < 0) return !isSharedHandle(trace, trace.slices.task[turn[writing]]);
   const hasFreedIt = previous !== undefined && response[firstReaction(trace, writing)] === previous.span;
   return !hasFreedIt || contextOfAsker(trace, previous) !== context[writing];

@@ -62,7 +62,7 @@ function isReaction({ tasks, slices }: Trace, slice: SliceIndex): boolean {
 }
 
 /** By command or outgoing call: the contexts of the code that has got its response, and −1 if that code has led to a handover. */
-export const receiversOf: (trace: Trace) => ReadonlyMap<SpanIndex, ReadonlySet<SpanIndex>> = oncePerTrace((trace) => {
+const receiversOf = oncePerTrace((trace): ReadonlyMap<SpanIndex, ReadonlySet<SpanIndex>> => {
   const { begunIn, wokenIn, response, context } = linksOf(trace);
   const { resumed, grants } = handoversOf(trace);
   const leadsToHandover = new Uint8Array(trace.slices.count);

@@ -2,8 +2,9 @@
 //
 //     response ── handover ── response ── handover      The holder of a lock would have had to get it again in between.
 
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { batchesOf } from './batches.ts';
 import { handoversOf } from './handovers.ts';
@@ -14,9 +15,7 @@ const stages = { none: 0, handedOver: 1, sentAgain: 2 } as const;
 /** The spans of these commands and outgoing calls. O(slices). */
 export const servedInLoops: (trace: Trace) => ReadonlySet<SpanIndex> = oncePerTrace((trace) => {
   const links = linksOf(trace);
-  const { resumed, grants } = handoversOf(trace);
-  const handsOver = new Set(resumed.filter((slice) => !grants.has(slice)).map((slice) => links.wokenIn[slice]));
-  for (const { settler } of batchesOf(trace).values()) handsOver.delete(settler);
+  const handsOver = findPassingOn(trace);
   const served = new Set<SpanIndex>();
   if (handsOver.size < 2) return served;
 
@@ -38,3 +37,20 @@ export const servedInLoops: (trace: Trace) => ReadonlySet<SpanIndex> = oncePerTr
   }
   return served;
 });
+
+/** The slices that resume another request, except with a connection, a batch, or a promise that their own request shares. */
+function findPassingOn(trace: Trace): ReadonlySet<SliceIndex> {
+  const { wokenIn, context } = linksOf(trace);
+  const { resumed, grants } = handoversOf(trace);
+  const handedOver = resumed.filter((slice) => !grants.has(slice));
+  const wakers = new Set(handedOver.map((slice) => wokenIn[slice]));
+  if (wakers.size === 0) return wakers;
+
+  const settleOf = (slice: SliceIndex): EventIndex => trace.waits.wokenBy[waitBefore(trace, slice)];
+  const shared = new Set<EventIndex>();
+  for (let slice = 0; slice < trace.slices.count; slice++)
+    if (context[slice] === context[wokenIn[slice]] && wakers.has(wokenIn[slice])) shared.add(settleOf(slice));
+  const passingOn = new Set(handedOver.filter((slice) => !shared.has(settleOf(slice))).map((slice) => wokenIn[slice]));
+  for (const { settler } of batchesOf(trace).values()) passingOn.delete(settler);
+  return passingOn;
+}

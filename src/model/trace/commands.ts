@@ -18,7 +18,7 @@ export interface UserCall {
   readonly returnedAt?: SourceIndex;
 }
 
-export interface Asker {
+interface Asker {
   readonly task: TaskIndex;
   readonly atNs: Nanoseconds;
   /** Whether the order of the responses proves that the promise is that of the command. */
