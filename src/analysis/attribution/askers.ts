@@ -7,8 +7,9 @@
 //     the request has started it directly   and its response has reached no other request
 
 import { spanCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Command } from '../../model/trace/commands.ts';
-import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import type { SliceIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
@@ -33,6 +34,13 @@ export type ContextVerdict = 'awaited' | 'likely' | 'unproven' | 'contested';
 /** Whether no other request has been open on its thread from the start of `activity` until a time. Tests are compared with tests. */
 export function isAloneUntil(trace: Trace, activity: SpanIndex, atNs: Nanoseconds): boolean {
   return atNs < aloneUntilOf(trace).get(activity)!;
+}
+
+/** Whether the last request that a thread has started by a time has overlapped with an earlier one. */
+export function followsOverlap(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): boolean {
+  const own = activitiesOf(trace)[thread];
+  const last = own[countBefore(own.length, (at) => trace.spans.startNs.at(own[at]) <= atNs) - 1];
+  return last !== undefined && !isAloneUntil(trace, last, atNs);
 }
 
 const aloneUntilOf = oncePerTrace((trace) => {
@@ -84,22 +92,31 @@ function isStartedDirectly(trace: Trace, asking: SliceIndex, askedNs: Nanosecond
  * A command is written in the context of its promise, or else by the code that has freed its connection or flushes a buffer.
  */
 export function mayBeRelease(trace: Trace, command: Command): boolean {
-  const { context, response, turn } = linksOf(trace);
-  const writing = sliceAt(trace, command.writtenIn, sentAt(trace, command));
-  if (writing < 0 || context[writing] === contextOfAsker(trace, command)) return false;
+  const { writtenIn } = command;
+  if (writtenIn < 0) return false;
   const [previous, next] = neighborsOf(trace).get(command)!;
-  // A client that was busy with a command of the same request has queued this one.
-  if (context[writing] < 0 && previous?.asker && contextOfAsker(trace, previous) === contextOfAsker(trace, command)) return false;
+  const owner = ownerOfAsker(trace, command);
+  if (owner >= 0 && isSharedHandle(trace, writtenIn)) {
+    // A client that was busy with a command of the same request has queued this one.
+    if (previous !== undefined && ownerOfAsker(trace, previous) === owner) return false;
+    // A new connection first serves the request that has opened it.
+    const { parent, createdNs } = trace.tasks;
+    const opener = previous?.role === 'connect' ? recordedOwnerAt(trace, parent[writtenIn], createdNs.at(writtenIn)) : -1;
+    if (opener >= 0) return opener !== owner;
+  }
+
+  const { context, response, turn } = linksOf(trace);
+  const writing = sliceAt(trace, writtenIn, sentAt(trace, command));
+  if (writing < 0 || context[writing] === contextOfAsker(trace, command)) return false;
   if (handoversOf(trace).continued.has(command.span)) return true;
-  if (previous?.writtenIn === command.writtenIn || next?.writtenIn === command.writtenIn) return false;
-  // A new connection first serves the request that has opened it.
-  const { parent, createdNs } = trace.tasks;
-  const isFirst = previous?.role === 'connect' && context[writing] < 0;
-  const opener = isFirst ? recordedOwnerAt(trace, parent[command.writtenIn], createdNs.at(command.writtenIn)) : -1;
-  if (opener >= 0) return opener !== contextOfAsker(trace, command);
+  if (previous?.writtenIn === writtenIn || next?.writtenIn === writtenIn) return false;
   if (context[writing] < 0) return !isSharedHandle(trace, trace.slices.task[turn[writing]]);
   const hasFreedIt = previous !== undefined && response[firstReaction(trace, writing)] === previous.span;
   return !hasFreedIt || contextOfAsker(trace, previous) !== context[writing];
+}
+
+function ownerOfAsker(trace: Trace, { asker }: Command): SpanIndex {
+  return asker === null ? -1 : recordedOwnerAt(trace, asker.task, asker.atNs);
 }
 
 /** The commands before and after each one on its connection. */

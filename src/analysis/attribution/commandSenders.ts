@@ -3,8 +3,6 @@
 // A stack passes through a client, a mapper, an application and its framework. All statements leave a mapper through the same few
 // functions, so the sender is in the package whose functions differ most among the commands of the trace.
 
-import { awaitedWorkOf } from './awaitedWork.ts';
-import { recordedOwnerAt } from './owners.ts';
 import { taskCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { innermostPackageOf } from '../../model/packageName.ts';
@@ -13,8 +11,10 @@ import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { awaitedWorkOf } from './awaitedWork.ts';
 import { callsOf, exactSourceOf } from './commandCalls.ts';
 import { sentAt } from './commandFacts.ts';
+import { recordedOwnerAt } from './owners.ts';
 
 export interface PackageSender {
   /** As in `OrderService.addItem`; empty if the function is anonymous. */

@@ -8,6 +8,7 @@ import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { callsOf } from './commandCalls.ts';
 import { commandOfSpan } from './commandFacts.ts';
+import { isContested } from './handovers.ts';
 import { ownerOfStart } from './remoteWork.ts';
 import { type StartedSpan, startsOf } from './startedSpans.ts';
 
@@ -22,7 +23,7 @@ export function countUnownedDuring(trace: Trace, activity: SpanIndex): number {
 /** By thread, in the order of their starts. */
 const unownedOf = oncePerTrace((trace) => {
   const { thread, startNs } = trace.spans;
-  const unowned = [...startsOf(trace).values()].filter((start) => mayBeOfRequest(trace, start) && ownerOfStart(trace, start) === null);
+  const unowned = [...startsOf(trace).values()].filter((start) => ownerOfStart(trace, start) === null && mayBeOfRequest(trace, start));
   unowned.sort((a, b) => startNs.at(a.span) - startNs.at(b.span));
   return Map.groupBy(unowned, ({ span }) => thread[span]);
 });
@@ -30,9 +31,9 @@ const unownedOf = oncePerTrace((trace) => {
 /** Work in the background, such as a poller, has a promise or a call that shows its context. A command with a callback has neither. */
 function mayBeOfRequest(trace: Trace, { span, isDoubted }: StartedSpan): boolean {
   const command = commandOfSpan(trace).get(span);
-  if (command === undefined) return isDoubted === true;
-  if (command.role === 'connect' || command.role === 'blocking' || isWatched(trace, span)) return false;
-  if (isDoubted) return true;
+  if (command?.role === 'connect' || command?.role === 'blocking' || isWatched(trace, span)) return false;
+  if (isDoubted || isContested(trace, span, -1)) return true;
+  if (command === undefined) return false;
   const isFromSocket = command.asker === null || trace.tasks.kind[command.asker.task] === taskCode.io;
   return isFromSocket && !callsOf(trace).byCommand.has(command);
 }

@@ -6,6 +6,7 @@ import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { callStartedAt } from '../activities/callStarts.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
 import { waitBefore } from '../blocks/blocks.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -36,16 +37,18 @@ const maxFollowed = 256;
 const noWaker: Waker = { slice: -1, response: -1 };
 const microtaskCodes: ReadonlySet<number> = new Set([taskCode.promise, taskCode.tick, taskCode.microtask, ...functionCodes]);
 
-/** O(slices). */
+/** O(slices). Those before the first request of their thread have no links. */
 export const linksOf: (trace: Trace) => SliceLinks = oncePerTrace((trace) => {
   const { slices, tasks, waits } = trace;
   const [begunIn, wokenIn, response, context, turn] = Array.from({ length: 5 }, () => new Int32Array(slices.count).fill(-1));
   const findWaker = createWakerSearch(trace);
+  const firstStarts = activitiesOf(trace).map((own) => (own.length === 0 ? Infinity : trace.spans.startNs.at(own[0])));
   const latestTurns = new Int32Array(trace.threads.length);
   for (let slice = 0; slice < slices.count; slice++) {
     const task = slices.task[slice];
     if (slices.depth[slice] === 0 && !microtaskCodes.has(tasks.kind[task])) latestTurns[tasks.thread[task]] = slice;
     turn[slice] = latestTurns[tasks.thread[task]];
+    if (slices.endNs.at(slice) < firstStarts[tasks.thread[task]]) continue;
     if (isSharedHandle(trace, task)) {
       // The parser of HTTP calls the handler of the request that it has just read.
       context[slice] = recordedOwnerAt(trace, task, slices.endNs.at(slice));

@@ -7,12 +7,11 @@ import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { activitiesOf } from '../activities/taskActivities.ts';
 import { nearestUserCode } from '../blocks/nearestUserCode.ts';
 import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
-import { isAloneUntil, judgeContext, mayBeRelease } from './askers.ts';
+import { followsOverlap, isAloneUntil, judgeContext, mayBeRelease } from './askers.ts';
 import { askingSlice, batchesOf } from './batches.ts';
 import { callsOf } from './commandCalls.ts';
 import { commandsOf, sentAt } from './commandFacts.ts';
@@ -80,9 +79,10 @@ function startOfCommand(trace: Trace, command: Command): StartedSpan {
   const owner = ownerAt(trace, asker.task, asker.atNs);
   const isKnown = owner?.basis === 'recorded' || trace.spans.kind[owner?.span ?? -1] === spanCode.test;
   const start: StartedSpan = { span, task: -1, owner: isKnown ? { span: owner!.span, basis: weaker(owner!.basis, asker.basis) } : null };
+  const needsCheck = canCheck(trace, start, sentNs);
   const isWriter = isKnown && recordedOwnerAt(trace, writtenIn, sentNs) === owner!.span;
-  if (!isWriter && hasActivities(trace, span) && mayBeRelease(trace, command)) return doubted(start);
-  return canCheck(trace, start, sentNs) ? check(trace, start, asker.atNs, false) : start;
+  if (!isWriter && (isKnown || needsCheck) && mayBeRelease(trace, command)) return doubted(start);
+  return needsCheck ? check(trace, start, asker.atNs, false) : start;
 }
 
 /** Whether the user's code has created the promise itself, or by a synchronous call of a library. */
@@ -102,9 +102,10 @@ function startByWriter(trace: Trace, command: Command): StartedSpan {
   return { span, task, owner: context >= 0 && isAloneUntil(trace, context, sentNs) ? { span: context, basis: 'presumed' } : null };
 }
 
+/** Without an owner, it can still be a batch, or the work that a request has left running. */
 function canCheck(trace: Trace, { span, owner }: StartedSpan, atNs: Nanoseconds): boolean {
-  const isAlone = owner !== null && isAloneUntil(trace, owner.span, atNs);
-  return !isAlone && overlapsRequest(trace, span) && !isWatched(trace, span);
+  const hasRivals = owner === null ? followsOverlap(trace, trace.spans.thread[span], atNs) : !isAloneUntil(trace, owner.span, atNs);
+  return hasRivals && !isWatched(trace, span);
 }
 
 /** `isOfUser`: whether a call of the user has made it. It then follows that call, unless the response has reached another request. */
@@ -131,15 +132,4 @@ function doubted(start: StartedSpan): StartedSpan {
 
 function weaker(a: Basis, b: Basis): Basis {
   return a === 'recorded' ? b : a;
-}
-
-function hasActivities(trace: Trace, span: SpanIndex): boolean {
-  return activitiesOf(trace)[trace.spans.thread[span]].length > 0;
-}
-
-/** Whether a request or a test of its thread had started by its end. */
-function overlapsRequest(trace: Trace, span: SpanIndex): boolean {
-  const { thread, startNs, endNs } = trace.spans;
-  const first = activitiesOf(trace)[thread[span]].at(0);
-  return first !== undefined && !(endNs.at(span) < startNs.at(first));
 }

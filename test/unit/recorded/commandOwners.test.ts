@@ -11,9 +11,12 @@ import { startsOf } from '../../../src/analysis/attribution/startedSpans.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { ownCallsOf } from '../../../src/analysis/workload/ownCalls.ts';
 import { reportFlow } from '../../../src/cli/flows/flowReport.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { spanCode } from '../../../src/model/codes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
+import { describeSpan } from '../../../src/viewmodel/detail/describeSpan.ts';
+import { describeWork } from '../../../src/viewmodel/detail/describeWork.ts';
 import { anySpeed } from '../../support/anySpeed.ts';
 import { startFakeRedis } from '../../support/fakeRedis.ts';
 import { projectWith } from '../../support/ownerPrograms.ts';
@@ -79,6 +82,7 @@ describe('the owner of what a package sends', () => {
     const trace = await servedTrace();
     const flows = requestsOf(trace, 'queue').map((span) => reportFlow(trace, span));
     expect(flows.filter(({ unownedCommands, summary }) => unownedCommands! > 0 && summary.includes('can be missing'))).toHaveLength(4);
+    expect(describeWork(new TraceIndex(trace), requestsOf(trace, 'queue')[0]).note).toContain('can be missing');
     expect(requestsOf(trace, 'pool').map((span) => reportFlow(trace, span).unownedCommands)).toEqual(Array(4).fill(undefined));
   });
 });
@@ -87,10 +91,11 @@ describe('the sender of a command', () => {
   const sendersOf = (trace: Trace, kind: string) =>
     requestsOf(trace, kind).flatMap((span) => reportFlow(trace, span).children.map(({ sender }) => sender));
 
-  it('is the method of the package above the client, also in the parts of time', async () => {
+  it('is the method of the package above the client, also in the details and the parts of time', async () => {
     const trace = await servedTrace();
     expect(sendersOf(trace, 'checkout')).toEqual(Array(8).fill({ method: 'Orders.load', package: 'framework' }));
-    const [{ label }] = ownCallsOf(trace, requestsOf(trace, 'checkout')[0]);
+    const [{ label, span }] = ownCallsOf(trace, requestsOf(trace, 'checkout')[0]);
+    expect(JSON.stringify(describeSpan(new TraceIndex(trace), span).facts)).toContain('Orders.load · framework');
     expect(label).toMatchObject({ name: 'Orders.load', location: { file: expect.stringContaining('framework/index.js') } });
   });
 

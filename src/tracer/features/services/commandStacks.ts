@@ -3,9 +3,9 @@
 // A pool can write in a tick of its own, whose stack has nothing but the pool. After such a write, the stack is also read when a tick
 // with the same callback is queued.
 
-import { functionText } from '../../base/originalMethods.ts';
 import { innermostPackageOf } from '../../../model/packageName.ts';
 import { apply, getOwnPropertyDescriptor, isProxy, SafeWeakMap } from '../../base/intrinsics.ts';
+import { functionText } from '../../base/originalMethods.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { Share } from '../../resources/stackBudget.ts';
