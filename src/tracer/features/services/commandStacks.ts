@@ -7,6 +7,7 @@ import { innermostPackageOf } from '../../../model/packageName.ts';
 import { apply, getOwnPropertyDescriptor, isProxy, SafeWeakMap } from '../../base/intrinsics.ts';
 import { functionText } from '../../base/originalMethods.ts';
 import { dataProperty } from '../../base/properties.ts';
+import { makeRoom } from '../../base/refusals.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
@@ -38,7 +39,10 @@ export class CommandStacks {
     const resource = resources.current();
     const callback = identifyCallback(resource);
     const queued = this.#queued.get(resource);
-    if (callback !== '' && this.#writers.size < maxWriters) this.#writers.add(callback);
+    if (callback !== '' && !this.#writers.has(callback)) {
+      makeRoom(this.#writers, maxWriters, null);
+      this.#writers.add(callback);
+    }
     if (callback !== '' && !queued?.length) return;
 
     const frames = firstOfEachPackage([...this.#readStack(), ...(queued ?? [])]);
