@@ -7,6 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
 import { commandOfSpan } from '../attribution/commandFacts.ts';
 import { senderWithoutLine } from '../attribution/commandSenders.ts';
+import { startsByOperation } from '../attribution/operationWork.ts';
 import { startedSpansOf } from '../attribution/startedSpans.ts';
 import { reasonOfRetry, retriesOf } from '../calls/retries.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -22,7 +23,7 @@ const known = oncePerTrace(() => new Map<SpanIndex, readonly InnerTime[]>());
 
 /** In the order of their starts. */
 export function ownCallsOf(trace: Trace, activity: SpanIndex): readonly InnerTime[] {
-  const started = startedSpansOf(trace).get(activity);
+  const started = startsByOperation(trace).get(activity) ?? startedSpansOf(trace).get(activity);
   if (started === undefined) return [];
   return entryOf(known(trace), activity, () => started.flatMap(({ span }) => timesOfCall(trace, span)).sort((a, b) => a.fromNs - b.fromNs));
 }

@@ -2,6 +2,7 @@
 
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
+import { refusalOf } from '../../analysis/activities/operations.ts';
 import { outcomeOfAttempt } from '../../analysis/attribution/attempts.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
 import { packageSenderOf } from '../../analysis/attribution/commandSenders.ts';
@@ -76,7 +77,7 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
     place: failure?.location ?? placeOfActivity(trace, span),
     ...(sender && { sender: { method: sender.method, package: sender.package } }),
     ...(unownedCommands > 0 && { unownedCommands }),
-    error: failure?.text ?? (isScriptMiss(trace, span) ? 'NOSCRIPT' : null),
+    error: failure?.text ?? (isScriptMiss(trace, span) ? 'NOSCRIPT' : refusalOf(trace, span) || null),
     output: [...outputOfActivity(trace, span)],
     children: [],
   };

@@ -1,6 +1,7 @@
 // Prints flows: as a list with a line for each, and as trees.
 
 import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
+import { routeOfRequest } from '../../analysis/activities/operations.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { countUnownedDuring } from '../../analysis/attribution/missingCommands.ts';
 import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
@@ -8,7 +9,7 @@ import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { outputOfActivity, partsOfFlow, placeOfActivity, sendsBefore } from '../../analysis/flows/flowTree.ts';
 import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
-import { servedCodes } from '../../model/codes.ts';
+import { servedCodes, spanCode } from '../../model/codes.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
@@ -88,7 +89,8 @@ export function describeNoFlows(trace: Trace, match: string | undefined): string
 function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
   const activities = partsOfFlow(trace, span).flatMap(({ item }) => (item.kind === 'span' ? [item.index] : []));
   const further = activities.slice(1).filter((each) => servedCodes.has(trace.spans.kind[each]!));
-  const failed = [span, ...further].findLast((each) => failureOfActivity(trace, each) !== null);
+  const operations = activities.filter((each) => trace.spans.kind[each] === spanCode.operation);
+  const failed = [...operations, span, ...further].findLast((each) => failureOfActivity(trace, each) !== null);
   const remarks = [
     describeResponse(trace, span),
     ...remarksOnFlow(trace, span),
@@ -145,8 +147,10 @@ function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains:
   const hasOwnWait = wait !== null && (send === undefined || handlersOfSend(trace, send)[0] !== span);
   const output = outputOfActivity(trace, span);
   const failure = describeFailure(trace, span, style);
+  const route = routeOfRequest(trace, span);
   const remarks = [
     part.basis === 'presumed' ? 'presumed' : '',
+    route === trace.strings[trace.spans.name[span]!] ? '' : route,
     isFirst ? describeResponse(trace, span) : '',
     hasOwnWait ? describeQueueWait(trace, wait) : '',
     failure || describeCutOff(trace, span),

@@ -2,11 +2,13 @@
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { activityOfMessage } from '../../analysis/activities/httpExchanges.ts';
+import { outermostOf } from '../../analysis/activities/operations.ts';
 import { remoteOwnerAt } from '../../analysis/attribution/remoteOwners.ts';
 import { ownerOfMessage, remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import { extentOfFlow } from '../../analysis/flows/flows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import type { ActivityLink } from '../../protocol/activityTable.ts';
@@ -33,6 +35,7 @@ export function activityOfItem(index: TraceIndex, selection: Selection): Activit
 
 function spanOf(index: TraceIndex, selection: Selection): SpanIndex {
   const { trace } = index;
+  if (selection.kind === 'span' && trace.spans.kind[selection.index] === spanCode.operation) return outermostOf(trace, selection.index);
   if (selection.kind === 'span') return tableKindOf(trace.spans, selection.index) === undefined ? -1 : selection.index;
   if (selection.kind === 'message') return ownerOfMessage(trace, selection.index)?.span ?? activityOfMessage(trace, selection.index);
   const task = taskOf(index, selection);
