@@ -44,13 +44,13 @@ export function contextOfAsker(trace: Trace, { asker }: Command): SpanIndex {
   return asker === null ? -1 : (linksOf(trace).context[sliceAt(trace, asker.task, asker.atNs)] ?? -1);
 }
 
-/** Goes back through promises that have resumed each other, up to a response, a handover or a callback, and not before `limit`. */
-export function firstReaction(trace: Trace, slice: SliceIndex, limit: SliceIndex = 0): SliceIndex {
+/** Goes back through promises that have resumed each other, up to a response, a handover or a callback. */
+export function firstReaction(trace: Trace, slice: SliceIndex): SliceIndex {
   const links = linksOf(trace);
   let first = slice;
   while (isReaction(trace, first) && links.response[first] < 0 && !isHandedOver(trace, links, first)) {
     const earlier = ledBy(links, first);
-    if (earlier < limit || links.turn[earlier] !== links.turn[first]) break;
+    if (earlier < 0 || links.turn[earlier] !== links.turn[first]) break;
     first = earlier;
   }
   return first;
@@ -62,7 +62,7 @@ function isReaction({ tasks, slices }: Trace, slice: SliceIndex): boolean {
 }
 
 /** By command or outgoing call: the contexts of the code that has got its response, and −1 if that code has led to a handover. */
-export const receiversOf: (trace: Trace) => ReadonlyMap<SpanIndex, ReadonlySet<SpanIndex>> = oncePerTrace((trace) => {
+const receiversOf = oncePerTrace((trace): ReadonlyMap<SpanIndex, ReadonlySet<SpanIndex>> => {
   const { begunIn, wokenIn, response, context } = linksOf(trace);
   const { resumed, grants } = handoversOf(trace);
   const leadsToHandover = new Uint8Array(trace.slices.count);
