@@ -159,7 +159,7 @@ export function actionOfPart(trace: Trace, part: TimePart): Action {
 export function actionOfLabel(trace: Trace, label: PartLabel, thread: ThreadIndex, packages: readonly string[] = []): Action {
   const { kind, name, location, detail, reason } = label;
   const actionOf = createActions();
-  if (!isUnknownCode(label))
+  if (!isUnknownCode(label) && packages.length < 2)
     return actionOf(kind, name || threadName(trace, thread), location, reason === undefined ? detail : translateText(reason));
   return kind === 'package' ? actionOf('run', nameOfCode([detail]), null) : actionOf(kind, nameOfCode(packages), null, detail);
 }

@@ -1,6 +1,7 @@
 // Words the row that repeated calls, commands or sends share.
 
 import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
+import { senderWithoutLine } from '../analysis/attribution/commandSenders.ts';
 import type { RepeatedTime } from '../analysis/attribution/repeats.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -21,4 +22,11 @@ export function nameOfRepeats(trace: Trace, span: SpanIndex): string {
 /** Empty if some of the repeats have overlapped. */
 export function describeRepeats({ isSequential }: RepeatedTime): string {
   return isSequential ? t('one after another') : '';
+}
+
+/** As {@link describeRepeats}, with the package that has sent all commands whose sender is known. */
+export function captionOfRepeats(trace: Trace, spans: readonly SpanIndex[], time: RepeatedTime): string {
+  const senders = spans.flatMap((span) => senderWithoutLine(trace, commandOfSpan(trace).get(span))?.package ?? []);
+  const place = new Set(senders).size === 1 ? t('in {0}', senders[0]) : '';
+  return [describeRepeats(time), place].filter(Boolean).join(', ');
 }

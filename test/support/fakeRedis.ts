@@ -1,4 +1,4 @@
-// A few lines that answer like Redis. INCR fails, and BLPOP takes 100 ms.
+// A few lines that answer like Redis. INCR fails, BLPOP takes 100 ms, and KEYS 300 ms.
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
@@ -15,6 +15,7 @@ export async function startFakeRedis(onAnswer = (_name: string): void => {}): Pr
         const [, , name, , , , value] = command.split('\r\n');
         if (name === 'SET') stored = value;
         if (name === 'BLPOP') await sleep(100);
+        if (name === 'KEYS') await sleep(300);
         socket.write({ GET: `$${stored.length}\r\n${stored}\r\n`, INCR: '-ERR not an integer\r\n', BLPOP: '*-1\r\n' }[name] ?? '+OK\r\n');
         onAnswer(name);
       }

@@ -28,7 +28,7 @@ export interface PackageSender {
 export function packageSenderOf(trace: Trace, command: Command): PackageSender | null {
   if (command.stack === undefined || !isOwnStack(trace, command)) return null;
   const varietyOf = (source: SourceIndex): number => sitesByPackage(trace).get(packageOf(trace, source))?.size ?? 0;
-  const source = command.stack.reduce((best, each) => (varietyOf(each) >= varietyOf(best) ? each : best));
+  const source = command.stack.reduce((best, each) => (varietyOf(each) > varietyOf(best) ? each : best));
   const location = sourceLocation(trace, source);
   return location && { method: nameOfSource(trace, source), package: packageOf(trace, source), source, location };
 }

@@ -1,6 +1,6 @@
 // Describes commands for a finding: their lines, their calls, and the accesses that its picture shows.
 
-import type { TextValue } from '../../model/texts/translatableText.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -30,6 +30,15 @@ export function statementName(trace: Trace, command: Command): string {
 /** The line of the user, or else that of the package which has sent it. */
 export function lineOfCommand(trace: Trace, command: Command): SourceLocation | null {
   return senderWithoutLine(trace, command)?.location ?? sourceLocation(trace, sourceOfCommand(trace, command));
+}
+
+/** Adds the package that has sent a command to a message, unless the command has a line of the user. */
+export function withSender(trace: Trace, message: TranslatableText, command: Command): TranslatableText {
+  const sender = senderWithoutLine(trace, command);
+  if (sender === null) return message;
+  return sender.method === ''
+    ? translatableText('{0} The package {1} sent it.', message, sender.package)
+    : translatableText('{0} {1} in the package {2} sent it.', message, sender.method, sender.package);
 }
 
 /** The name of its request or test; null if it has none. */

@@ -143,7 +143,9 @@ export function adviceFor({ queuedNs, connectingNs, behindNs, serverNs, busyNs }
     return translatableText(
       'Most of the time passed before the command was sent: hold connections for a shorter time, or enlarge the pool.',
     );
-  return behindNs > serverNs
-    ? translatableText('Send slow commands on a connection of their own.')
-    : translatableText('Check at the server what the command waits for, such as a lock or a missing index.');
+  return behindNs > serverNs ? translatableText('Send slow commands on a connection of their own.') : adviceForServer;
 }
+
+export const adviceForServer: TranslatableText = translatableText(
+  'Check at the server what the command waits for, such as a lock or a missing index.',
+);

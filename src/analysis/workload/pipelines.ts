@@ -31,7 +31,10 @@ type Member = Thing | TaskIndex;
 /** As a share of the pipeline's time. */
 const maxOtherWork = 0.1;
 
-/** The one that lasted longest; null if none lasted `minNs`. Two streams of Node.js alone, as in `child.stdout.pipe(file)`, don't count. */
+/**
+ * The one that lasted longest; null if none lasted `minNs`. Two streams of Node.js alone, as in `child.stdout.pipe(file)`, don't count.
+ * Neither do streams of packages that never end, such as those of a logger.
+ */
 export function longestPipelineOf(trace: Trace, minNs: Nanoseconds): Pipeline | null {
   const facts = byThread(trace, observationsOf(trace, 'streamPiped', 'streamBridged', 'stageState'));
   if (facts.size === 0) return null;
@@ -46,7 +49,7 @@ export function longestPipelineOf(trace: Trace, minNs: Nanoseconds): Pipeline | 
     const findMethods = entryOf(finders, thread, () => findStageMethods(trace, thread, streams.get(thread)!));
     const methods = members.map((member) => (isStream(member) ? findMethods(member) : undefined));
     const hasUserCode = methods.some((own) => own !== undefined) || !members.every(isStream);
-    if (members.length < 3 && !hasUserCode) continue;
+    if (!hasUserCode && (members.length < 3 || endOf(trace, members) === undefined)) continue;
     return { thread, fromNs: chain.fromNs, toNs: chain.toNs, stages: stagesOf(trace, chain, methods, facts.get(thread)!) };
   }
   return null;
@@ -89,16 +92,16 @@ function chainsOf(trace: Trace, thread: ThreadIndex, streams: readonly Thing[], 
         fromNs = Math.max(fromNs, link.timeNs);
       }
       const members = Array.from(keys, (key) => memberOf(key)!);
-      return { thread, members, fromNs, toNs: endOf(trace, thread, members) };
+      return { thread, members, fromNs, toNs: endOf(trace, members) ?? (trace.threads[thread].endNs || trace.header.durationNs) };
     })
     .filter((chain) => lengthOf(chain) > 0);
 }
 
 /** A standard stream never finishes, so the stage before it decides. */
-function endOf(trace: Trace, thread: ThreadIndex, members: readonly Member[]): Nanoseconds {
+function endOf(trace: Trace, members: readonly Member[]): Nanoseconds | undefined {
   const isEnd = ({ step }: HistoryEntry): boolean => step === 'finish' || step === 'endOfData' || step === 'close';
   const ends = members.map((member) => (isStream(member) ? member.steps.findLast(isEnd)?.timeNs : taskEnd(trace, member)));
-  return ends.at(-1) ?? ends.at(-2) ?? (trace.threads[thread].endNs || trace.header.durationNs);
+  return ends.at(-1) ?? ends.at(-2);
 }
 
 function stagesOf(trace: Trace, chain: Chain, methods: readonly (StageMethods | undefined)[], rows: readonly PipeFact[]): readonly Stage[] {

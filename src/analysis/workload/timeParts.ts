@@ -12,6 +12,7 @@ import { threadOfSlice } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { namingTaskOf, namingTasksOf } from '../path/busyCode.ts';
 import { blockingCallsOf } from '../stalls/blockingCalls.ts';
+import { threadName } from '../threadNames.ts';
 import { countPackages, mainPackagesOf, type PackageCounts } from '../time/sampledPackages.ts';
 import { labelTime, minDetailedNs } from './labelTime.ts';
 import { isUnknownCode, type PartLabel, partLabel } from './partLabels.ts';
@@ -74,7 +75,7 @@ export class TimeParts {
   }
 
   #addTime(label: PartLabel, occurrence: Occurrence, ns: Nanoseconds, offCpu?: OffCpu): Sum {
-    const sum = entryOf(this.#sums, label, () => emptySum(label, occurrence));
+    const sum = entryOf(this.#sums, label, () => emptySum(this.#trace, label, occurrence));
     sum.ns += ns;
     sum.hasManyThreads ||= occurrence.thread !== sum.longest.thread;
     if (lengthOf(occurrence) > lengthOf(sum.longest)) sum.longest = occurrence;
@@ -135,15 +136,18 @@ export class TimeParts {
   }
 }
 
-function emptySum(label: PartLabel, longest: Occurrence): Sum {
-  return { label, ns: 0, offCpu: {}, longest, hasManyThreads: false, samples: isUnknownCode(label) ? new Map() : undefined };
+function emptySum(trace: Trace, label: PartLabel, longest: Occurrence): Sum {
+  // The critical path names such code after its thread.
+  const isOfThread = label.kind === 'run' && label.location === null && label.name === threadName(trace, longest.thread);
+  const samples = isUnknownCode(label) || isOfThread ? new Map<string, number>() : undefined;
+  return { label, ns: 0, offCpu: {}, longest, hasManyThreads: false, samples };
 }
 
 /** The short times of a package are one part with its long ones, which have their own labels. */
 function withPackageLabel(trace: Trace, sum: Sum): Sum {
   const packages = sum.label.kind === 'run' ? mainPackagesOf(sum.samples ?? new Map()) : [];
   if (packages.length !== 1) return sum;
-  return { ...sum, label: partLabel(trace, { kind: 'package', name: '', location: null, detail: packages[0] }) };
+  return { ...sum, label: partLabel(trace, { kind: 'package', name: sum.label.name, location: null, detail: packages[0] }) };
 }
 
 function joinSums(sums: readonly Sum[]): TimePart {

@@ -21,7 +21,7 @@ import { repeatKey } from '../../layout/rows/rowKey.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { Column, SpanIndex } from '../../model/trace/indexes.ts';
 import { functionOfHandler, titleOfSend, whereOf } from '../../report/flowParts.ts';
-import { describeRepeats, nameOfRepeats, titleOfRepeats } from '../../report/repeats.ts';
+import { captionOfRepeats, nameOfRepeats, titleOfRepeats } from '../../report/repeats.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
 import { streamCaption } from '../activities/captionOf.ts';
@@ -182,7 +182,7 @@ function sharedRow(index: TraceIndex, nodes: readonly Work[], depth: number): It
     ...itemRow(index, longest.item, depth, withBasis(first, formatDuration(time.ns))),
     label: titleOfRepeats(spans.length, nameOfRepeats(trace, spans[0])),
     ...(commandOfSpan(trace).has(spans[0]) && { where: whereOf(trace, spans[0]) }),
-    caption: { text: describeRepeats(time), bar: { fromNs: time.fromNs, toNs: time.toNs } },
+    caption: { text: captionOfRepeats(trace, spans, time), bar: { fromNs: time.fromNs, toNs: time.toNs } },
     sharedBy,
   };
 }

@@ -1,8 +1,10 @@
-// A server whose requests run only the code of a package: its repeated commands, and its computing.
+// A server whose requests run only the code of a package: its repeated and slow commands, its computing, and the errors that it catches.
 
 import { expect, it } from 'vitest';
 import { flowsOf } from '../../../src/analysis/flows/flows.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
+import { longestPipelineOf } from '../../../src/analysis/workload/pipelines.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { flowTree } from '../../../src/cli/flows/flowText.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
@@ -15,6 +17,7 @@ import { traceOfRun } from '../../support/storedRuns.ts';
 const framework = `const { once } = require('node:events');
 const { createServer } = require('node:http');
 const { connect } = require('node:net');
+const { PassThrough } = require('node:stream');
 const { setImmediate: nextTurn, setTimeout: sleep } = require('node:timers/promises');
 const socket = connect(process.env.PORT, '127.0.0.1').setNoDelay().unref();
 const waiting = [];
@@ -32,13 +35,23 @@ const routes = {
       if (at % 4 === 0) await send('SET', key, 'seen');
     }
   },
+  '/search': () => send('KEYS', 'key'),
+  async '/hook'(plugin) { plugin.decorate({}); },
   '/together': () => Promise.all(keys.map((key) => send('GET', key))),
   async '/poll'() { for (const _ of keys) await send('GET', 'ready').then(() => sleep(100)); },
   async '/render'() { for (let round = 0; round < 300; round++) await nextTurn(renderers[0].render()); },
   async '/mixed'() { for (let round = 0; round < 300; round++) await renderers[round % 3].renderLater(); },
 };
-exports.serve = async () => {
-  const server = createServer((request, response) => routes[request.url]().then(() => response.end()));
+const log = new PassThrough();
+log.pipe(new PassThrough()).pipe(new PassThrough()).pipe(process.stdout);
+exports.serve = async (plugin) => {
+  const server = createServer(async (request, response) => {
+    await routes[request.url](plugin).catch((error) => {
+      console.log(JSON.stringify({ stack: error.stack }));
+      response.statusCode = 500;
+    });
+    response.end();
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return server;
 };
@@ -49,8 +62,8 @@ exports.renderLater = () => new Promise((resolve) => setImmediate(() => resolve(
 `;
 
 const main = `import { serve } from 'frame';
-const server = await serve();
-for (const path of ['/together', '/cart', '/poll', '/render', '/mixed'])
+const server = await serve({ decorate: (item) => item.author.name });
+for (const path of ['/together', '/cart', '/poll', '/render', '/mixed', '/search', '/hook'])
   await (await fetch('http://127.0.0.1:' + server.address().port + path)).text();
 server.close();
 `;
@@ -94,6 +107,27 @@ it('a series of commands in a package is information, but not if they overlap or
   expect(findings.map(({ severity, message }) => [severity, translateText(message)])).toEqual([
     ['information', expect.stringMatching(/^GET \/cart sends Redis GET 12 times, one after another/)],
   ]);
+});
+
+it('a command that takes most of a request is information, although no code of the user waits for it', async () => {
+  const findings = collectFindings(await traceOfServer()).filter(({ name }) => name === 'GET /search');
+  expect(findings.map(({ rule, message }) => [rule, translateText(message)])).toEqual([
+    ['slow-await', expect.stringMatching(/^GET \/search took \d+ ms, probably because Redis KEYS took \d+ ms/)],
+  ]);
+});
+
+it('a failed request without a known error leads to the line in the stack trace that it has printed', async () => {
+  const { location, suggestion } = collectFindings(await traceOfServer()).find(({ rule }) => rule === 'request-failed');
+  expect([location.line, translateText(suggestion)]).toEqual([2, expect.stringContaining('a stack trace through main.mjs:2')]);
+});
+
+it('the streams of a logger, which never end, are no pipeline of the run', async () => {
+  expect(longestPipelineOf(await traceOfServer(), 0)).toBeNull();
+});
+
+it('the critical path names the package of code that it knows only by its thread', async () => {
+  const { time } = createCheckReport(await traceOfServer(), null);
+  expect(time.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^(main.mjs ran the package|packages such as) /));
 });
 
 it.each([[[]], [['--profile']]])('short callbacks without a line are named after their packages, with the options %j', async (options) => {

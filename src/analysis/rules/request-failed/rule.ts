@@ -16,6 +16,7 @@ import { countOf, describeOutcome, describeRest, nameOf, resultOf } from './desc
 import { findFailedCalls } from './failedCalls.ts';
 import { type Failure, findFailures } from './failures.ts';
 import { type Alike, groupAlike, withoutIds } from './groupAlike.ts';
+import { printedLineOf } from './printedStack.ts';
 import { handlerOf, otherFailuresOf, senderOfStatus } from './unknownError.ts';
 
 export const requestFailed: Rule = {
@@ -51,6 +52,9 @@ function howToFindError(trace: Trace, span: SpanIndex): TranslatableText {
   const sender = sourceLocation(trace, senderOfStatus(trace, span));
   if (sender !== null)
     return translatableText('Your code sends this status itself, at {0}. Check the condition that leads there.', shortLocation(sender));
+  const printed = printedLineOf(trace, span);
+  if (printed !== null)
+    return translatableText('It has printed a stack trace through {0}. Read that error in the output.', shortLocation(printed));
   if (spans.kind[span] !== spanCode.request)
     return translatableText('Check where the handler reports a failure without throwing an error.');
   return translatableText(
@@ -119,7 +123,8 @@ function isProvoked(trace: Trace, span: SpanIndex): boolean {
 function locationOf(trace: Trace, { span, error }: Failure): SourceLocation | null {
   // The executor of GraphQL creates errors of its own, as for a null in a field that must have a value.
   const isOfFramework = error?.thrownAt === 0 && trace.spans.kind[span] === spanCode.operation;
-  return sourceLocation(trace, error === null || isOfFramework ? handlerOf(trace, span) : error.thrownAt);
+  if (error === null) return sourceLocation(trace, handlerOf(trace, span)) ?? printedLineOf(trace, span);
+  return sourceLocation(trace, isOfFramework ? handlerOf(trace, span) : error.thrownAt);
 }
 
 function describeFailedCall({ failedCall }: Failure): Finding['related'] {

@@ -4,16 +4,15 @@ import { servedCodes } from '../../../model/codes.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { SpanIndex, WaitIndex } from '../../../model/trace/indexes.ts';
-import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { unionWithin } from '../../../model/trace/unionWithin.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { timeByState } from '../../account/threadStates.ts';
 import { endOfActivity } from '../../activities/endOfActivity.ts';
-import { sourceOfCommand } from '../../attribution/commandCalls.ts';
 import { commandOfSpan, endedAt, nameOf, sentAt, threadOf } from '../../attribution/commandFacts.ts';
 import { timeOfRepeats } from '../../attribution/repeats.ts';
 import { type StartedSpan, startedSpansOf } from '../../attribution/startedSpans.ts';
+import { lineOfCommand, withSender } from '../../databases/describeCommands.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { howToCombine, isCombinable, readsPages, waitsForCommand } from './queries.ts';
@@ -90,19 +89,17 @@ function describe(trace: Trace, id: string, alike: readonly Series[]): Found {
   const [{ activity, commands, ns }] = alike;
   const [first] = commands;
   const name = trace.strings[trace.spans.name[activity]];
+  // The stacks of some commands are not read.
+  const placed = commands.find((command) => lineOfCommand(trace, command) !== null) ?? first;
+  const values = [name, nameOf(trace, first), { count: commands.length }, { ns }];
+  const message = translatableText('{0} sends {1} {2} times, one after another, which takes {3}.', ...values);
   return {
     id,
     severity: 'information',
     name,
-    location: sourceLocation(trace, sourceOfCommand(trace, first)),
+    location: lineOfCommand(trace, placed),
     count: new Set(alike.map((series) => series.activity)).size,
-    message: translatableText(
-      '{0} sends {1} {2} times, one after another, which takes {3}.',
-      name,
-      nameOf(trace, first),
-      { count: commands.length },
-      { ns },
-    ),
+    message: withSender(trace, message, placed),
     suggestion: howToCombine(first),
     evidence: [activity, ...commands.map(({ span }) => span)].map((index) => ({ kind: 'span', index })),
     related: [],

@@ -29,6 +29,7 @@ import { waitLength } from '../../time/selfTime.ts';
 import { longWaitNs } from '../../waitGraph/overdue.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { mayHaveSlowLine } from './mayHaveSlowLine.ts';
+import { findSlowCall } from './slowCalls.ts';
 import { isQueued, type SlowLine, slowestLine } from './slowestLine.ts';
 import { thresholds } from './thresholds.ts';
 import { withWaitTarget } from './waitTarget.ts';
@@ -40,7 +41,7 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest completed requests of each route, and tests that passed. If the wait is in a package, the finding says [what happened there](docs/guides/hangs-and-leaks.md#if-there-is-no-finding). It ignores many short waits at one line, a sleep directly in a test or at top level, and a run whose wait was ended by its own timeout. At level \`watch\`, it can check a request or test only if one of its async functions ran right before its end, as a handler does that awaits a query and then responds. The finding says "probably" where the [link to the request or to the command](docs/start/what-a-trace-can-tell.md#which-request-a-call-belongs-to) is presumed.
+The rule checks the slowest completed requests of each route, and tests that passed. If only packages have waited, it names the command or outgoing call that took half of a request. If the wait is in a package, the finding says [what happened there](docs/guides/hangs-and-leaks.md#if-there-is-no-finding). It ignores many short waits at one line, a sleep directly in a test or at top level, and a run whose wait was ended by its own timeout. At level \`watch\`, it can check a request or test only if one of its async functions ran right before its end, as a handler does that awaits a query and then responds. The finding says "probably" where the [link to the request or to the command](docs/start/what-a-trace-can-tell.md#which-request-a-call-belongs-to) is presumed.
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](docs/guides/slow.md#databases-and-http-calls) if the thread polled its sockets and found no reply for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
@@ -48,17 +49,9 @@ A busy thread can make any wait long. So at level \`full\`, the rule ignores a w
   thresholds,
   suggestion: translatableText('Make this operation faster, cache its result, or start it earlier.'),
   find(trace) {
-    if (!hasLongWait(trace)) return [];
-
-    const found = [
-      ...findLockQueues(trace).map((each) => withWaitTarget(trace, each)),
-      ...slowActivities(trace).flatMap((span) => findInActivity(trace, span) ?? []),
-      ...programThreadsOf(trace)
-        .flatMap((run) => slowLineOfRun(trace, run) ?? [])
-        .slice(0, maxActivities)
-        .flatMap(({ run, line }) => findInRun(trace, run, line).map((each) => withWaitTarget(trace, each, line.ns))),
-      ...findExplainedWait(trace),
-    ];
+    const slow = slowActivities(trace);
+    const ofWaits = hasLongWait(trace) ? findSlowWaits(trace, slow) : [];
+    const found = [...ofWaits, ...slow.flatMap((span) => findSlowCall(trace, span) ?? [])];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
   },
 };
@@ -68,6 +61,18 @@ const maxActivities = 30;
 const maxActivitiesPerName = 3;
 const maxBlocks = { activity: 500, run: 5000 };
 const maxChain = 8;
+
+function findSlowWaits(trace: Trace, slow: readonly SpanIndex[]): readonly Found[] {
+  return [
+    ...findLockQueues(trace).map((each) => withWaitTarget(trace, each)),
+    ...slow.flatMap((span) => findInActivity(trace, span) ?? []),
+    ...programThreadsOf(trace)
+      .flatMap((run) => slowLineOfRun(trace, run) ?? [])
+      .slice(0, maxActivities)
+      .flatMap(({ run, line }) => findInRun(trace, run, line).map((each) => withWaitTarget(trace, each, line.ns))),
+    ...findExplainedWait(trace),
+  ];
+}
 
 function hasLongWait({ waits }: Trace): boolean {
   for (let wait = 0; wait < waits.count; wait++)
