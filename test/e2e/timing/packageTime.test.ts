@@ -48,7 +48,7 @@ beforeAll(async () => {
   mkdirSync(join(cwd, 'node_modules/slow'), { recursive: true });
   writeFileSync(join(cwd, 'node_modules/slow/index.js'), library);
   writeFileSync(join(cwd, 'main.cjs'), program);
-  const traced = await record(['--level', 'full', 'main.cjs'], { node: process.execPath, cwd, thresholds: realThresholds });
+  const traced = await record(['--level', 'auto', 'main.cjs'], { node: process.execPath, cwd, thresholds: realThresholds });
   ({ trace } = loadTrace(traced.trace));
   [report, stdout, facts] = [createCheckReport(trace, null), traced.stdout, factsIn(traced.trace)];
 });

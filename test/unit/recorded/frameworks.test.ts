@@ -127,7 +127,7 @@ it('the streams of a logger, which never end, are no pipeline of the run', async
 
 it('the critical path names the package of code that it knows only by its thread', async () => {
   const { time } = createCheckReport(await traceOfServer(), null);
-  expect(time.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^(main.mjs ran the package|packages such as) /));
+  expect(time.parts.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^(main.mjs ran the package|packages such as) /));
 });
 
 it.each([[[]], [['--profile']]])('short callbacks without a line are named after their packages, with the options %j', async (options) => {

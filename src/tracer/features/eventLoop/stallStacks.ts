@@ -40,7 +40,7 @@ function sampleStalls({ addon: watchdog, contract, recorder, stacks, stallDetect
   let wokenAtIdleNs = 0;
   stallDetector.listener = {
     onTurn(idleNs) {
-      const ticks = contract.level === 'full' ? watchdog.takeTickSamples() : '';
+      const ticks = contract.level !== 'watch' && recorder.hasFullDetail ? watchdog.takeTickSamples() : '';
       if (ticks !== '') guarded('the event loop', recordPackages, ticks);
       if (idleNs - wokenAtIdleNs < wakeAfterIdleNs) return;
       wokenAtIdleNs = idleNs;
