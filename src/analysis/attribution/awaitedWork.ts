@@ -9,12 +9,12 @@
 import { activityCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { pointOfThread, waitBefore } from '../blocks/blocks.ts';
+import { pointOfThread } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { createWakerSearch, ledBy, linksOf, type SliceLinks } from './sliceLinks.ts';
+import { joinedReactions, joinedWakers } from './joinedWork.ts';
+import { ledBy, linksOf, type SliceLinks } from './sliceLinks.ts';
 
 /** O(slices × depth of calls). */
 export const awaitedWorkOf: (trace: Trace) => AwaitedWork = oncePerTrace((trace) => new AwaitedWork(trace));
@@ -32,12 +32,10 @@ class AwaitedWork {
   readonly lenders: Set<SpanIndex> = new Set();
   readonly #trace: Trace;
   readonly #links: SliceLinks;
-  readonly #findWaker: ReturnType<typeof createWakerSearch>;
 
   constructor(trace: Trace) {
     this.#trace = trace;
     this.#links = linksOf(trace);
-    this.#findWaker = createWakerSearch(trace);
     this.returnsTo = new Int32Array(trace.slices.count);
     this.slices = new Uint8Array(trace.slices.count);
     for (const activity of activitiesOf(trace).flat()) this.#markEnd(activity);
@@ -61,18 +59,12 @@ class AwaitedWork {
   }
 
   #markCauses(slice: SliceIndex): void {
-    const { slices, tasks, aggregates, attribution } = this.#trace;
     const { begunIn, wokenIn, response, context } = this.#links;
     if (context[begunIn[slice]] === context[slice]) this.slices[begunIn[slice]] = 1;
     this.#markWaker(slice, wokenIn[slice], response[slice]);
 
-    for (const member of attribution?.joins?.get(slices.task[slice]) ?? [])
-      if (context[tasks.lastSlice[member]] === context[slice]) this.slices[tasks.lastSlice[member]] = 1;
-    const row = tasks.source[slices.task[slice]] === 0 ? -1 : aggregateOfWait(this.#trace, waitBefore(this.#trace, slice));
-    for (let member = aggregates.firstMember[row]; member < aggregates.firstMember[row + 1]; member++) {
-      const waker = this.#findWaker(aggregates.memberSettle[member]);
-      if (waker.slice < slice) this.#markWaker(slice, waker.slice, waker.response);
-    }
+    for (const member of joinedReactions(this.#trace, slice)) if (context[member] === context[slice]) this.slices[member] = 1;
+    for (const waker of joinedWakers(this.#trace, slice)) this.#markWaker(slice, waker.slice, waker.response);
   }
 
   #markWaker(slice: SliceIndex, waker: SliceIndex, response: SpanIndex): void {

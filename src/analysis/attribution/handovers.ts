@@ -9,6 +9,7 @@ import type { SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { connectionsOf, sentAt } from './commandFacts.ts';
+import { causesOf } from './joinedWork.ts';
 import { isHandedOver, ledBy, linksOf, sliceAt } from './sliceLinks.ts';
 
 export interface Handovers {
@@ -34,7 +35,10 @@ export const handoversOf: (trace: Trace) => Handovers = oncePerTrace((trace) => 
       const first = firstReaction(trace, sliceAt(trace, commands[at].writtenIn, sentAt(trace, commands[at])));
       if (first < 0) continue;
       if (links.response[first] === previous.span) continued.add(previous.span);
-      if (isHandedOver(trace, links, first) && links.context[links.wokenIn[first]] === contextOfAsker(trace, previous)) grants.add(first);
+      const waker = links.wokenIn[first];
+      if (!isHandedOver(trace, links, first) || links.context[waker] !== contextOfAsker(trace, previous)) continue;
+      // A promise that follows another one has the same waker.
+      for (let slice = first; links.wokenIn[slice] === waker; slice = links.begunIn[slice]) grants.add(slice);
     }
   return { resumed, grants, continued };
 });
@@ -63,21 +67,20 @@ function isReaction({ tasks, slices }: Trace, slice: SliceIndex): boolean {
 
 /** By command or outgoing call: the contexts of the code that has got its response, and −1 if that code has led to a handover. */
 const receiversOf = oncePerTrace((trace): ReadonlyMap<SpanIndex, ReadonlySet<SpanIndex>> => {
-  const { begunIn, wokenIn, response, context } = linksOf(trace);
+  const { wokenIn, response, context } = linksOf(trace);
   const { resumed, grants } = handoversOf(trace);
   const leadsToHandover = new Uint8Array(trace.slices.count);
   for (const slice of resumed) if (!grants.has(slice)) leadsToHandover[wokenIn[slice]] = 1;
 
   const receivers = new Map<SpanIndex, Set<SpanIndex>>();
+  const receiversOfSpan = (span: SpanIndex): Set<SpanIndex> => entryOf(receivers, span, () => new Set());
   for (let slice = trace.slices.count - 1; slice >= 0; slice--) {
-    if (leadsToHandover[slice] === 1) {
-      if (context[begunIn[slice]] === context[slice]) leadsToHandover[begunIn[slice]] = 1;
-      if (context[wokenIn[slice]] === context[slice]) leadsToHandover[wokenIn[slice]] = 1;
+    if (response[slice] >= 0 && context[slice] >= 0) receiversOfSpan(response[slice]).add(context[slice]);
+    if (leadsToHandover[slice] === 0) continue;
+    for (const cause of causesOf(trace, slice)) {
+      if (cause.slice >= 0) leadsToHandover[cause.slice] = 1;
+      if (cause.response >= 0) receiversOfSpan(cause.response).add(-1);
     }
-    if (response[slice] < 0) continue;
-    const own = entryOf(receivers, response[slice], () => new Set());
-    if (leadsToHandover[slice] === 1) own.add(-1);
-    if (context[slice] >= 0) own.add(context[slice]);
   }
   return receivers;
 });

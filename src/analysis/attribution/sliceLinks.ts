@@ -7,7 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { callStartedAt } from '../activities/callStarts.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { waitBefore } from '../blocks/blocks.ts';
+import { pointOfThread, waitBefore } from '../blocks/blocks.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { bySettle } from './answerCauses.ts';
@@ -27,7 +27,7 @@ export interface SliceLinks {
   readonly turn: Int32Array;
 }
 
-interface Waker {
+export interface Waker {
   readonly slice: SliceIndex;
   readonly response: SpanIndex;
 }
@@ -71,35 +71,59 @@ export const linksOf: (trace: Trace) => SliceLinks = oncePerTrace((trace) => {
 export function createWakerSearch(trace: Trace): (settle: EventIndex) => Waker {
   const { events, slices } = trace;
   const commands = bySettle(trace);
-  const calls = callsBySlice(trace);
+  const callOf = callSearchOf(trace);
   return (settle) => {
     for (let event = settle, step = 0; event >= 0 && step < maxFollowed; event = events.cause[event], step++) {
       const atNs = events.timeNs.at(event);
       const slice = sliceAt(trace, events.task[event], atNs);
       const command = commands.get(event);
       if (command !== undefined) return { slice: -1, response: command.span };
-      if (slice >= 0 && slices.endNs.at(slice) >= atNs) return { slice, response: calls.get(slice) ?? -1 };
+      if (slice >= 0 && slices.endNs.at(slice) >= atNs) return { slice, response: callOf(slice) };
     }
     return noWaker;
   };
 }
 
-/** By the slice that has read the status of their response. */
-const callsBySlice = oncePerTrace((trace) => {
-  const calls = new Map<SliceIndex, SpanIndex>();
-  for (const { task, timeNs, callNs } of observationsOf(trace, 'callAnswered'))
-    if (task >= 0) calls.set(sliceAt(trace, task, timeNs), callStartedAt(trace, trace.tasks.thread[task], callNs));
-  return calls;
+/** The function returns the outgoing call whose status a slice has read, or whose end it passes on; −1 if none. */
+const callSearchOf = oncePerTrace((trace) => {
+  const { slices, spans, tasks } = trace;
+  const byAnswer = new Map<SliceIndex, SpanIndex>();
+  const byEnd = new Map<SliceIndex, SpanIndex>();
+  for (const { task, timeNs, callNs } of observationsOf(trace, 'callAnswered')) {
+    if (task < 0) continue;
+    const call = callStartedAt(trace, tasks.thread[task], callNs);
+    byAnswer.set(sliceAt(trace, task, timeNs), call);
+    const end = spans.endNs.at(call) >= timeNs ? pointOfThread(trace, tasks.thread[task], spans.endNs.at(call)) : null;
+    if (end === null || !isSharedHandle(trace, slices.task[end.block])) continue;
+    const callback = outermost(trace, end.block);
+    byEnd.set(callback, byEnd.has(callback) ? -1 : call);
+  }
+  return (slice: SliceIndex): SpanIndex => {
+    if (byEnd.size === 0 || byAnswer.has(slice)) return byAnswer.get(slice) ?? -1;
+    // A client such as Axios settles its promise when the stream of the body has ended, some ticks later.
+    let first = slice;
+    for (let step = 0; step < maxFollowed && tasks.kind[slices.task[first]] === taskCode.tick; step++)
+      first = sliceAt(trace, tasks.parent[slices.task[first]], tasks.createdNs.at(slices.task[first]));
+    return byEnd.get(outermost(trace, first)) ?? -1;
+  };
 });
+
+function outermost({ slices, tasks }: Trace, inner: SliceIndex): SliceIndex {
+  const thread = tasks.thread[slices.task[inner]];
+  let slice = inner;
+  while (slices.depth[slice] > 0 || (slice >= 0 && tasks.thread[slices.task[slice]] !== thread)) slice--;
+  return slice;
+}
 
 export function sliceAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): SliceIndex {
   return task < 0 ? -1 : lastSliceBy(trace, task, atNs);
 }
 
-/** Whether code in another context has resumed it, as the release of a lock does. A socket works for everybody, and does not count. */
-export function isHandedOver(trace: Trace, { wokenIn, context }: SliceLinks, slice: SliceIndex): boolean {
+/** Whether code in another context has resumed it, as the release of a lock does. A socket and a response do not count. */
+export function isHandedOver(trace: Trace, { wokenIn, response, context }: SliceLinks, slice: SliceIndex): boolean {
   const waker = wokenIn[slice];
-  return waker >= 0 && context[slice] >= 0 && context[waker] !== context[slice] && !isSharedHandle(trace, trace.slices.task[waker]);
+  if (waker < 0 || response[slice] >= 0) return false;
+  return context[slice] >= 0 && context[waker] !== context[slice] && !isSharedHandle(trace, trace.slices.task[waker]);
 }
 
 /** The slice that has resumed it within its own context, or else the one in which its wait has begun. */

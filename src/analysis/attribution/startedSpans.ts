@@ -7,11 +7,10 @@ import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { nearestUserCode } from '../blocks/nearestUserCode.ts';
 import { isWatched } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
-import { followsOverlap, isAloneUntil, judgeContext, mayBeRelease } from './askers.ts';
+import { followsOverlap, isAloneUntil, isCallOfUser, judgeContext, mayBeRelease } from './askers.ts';
 import { askingSlice, batchesOf } from './batches.ts';
 import { callsOf } from './commandCalls.ts';
 import { commandsOf, sentAt } from './commandFacts.ts';
@@ -63,7 +62,7 @@ function startOfCall(trace: Trace, span: SpanIndex): StartedSpan {
   const atNs = trace.spans.startNs.at(span);
   const start = startedBy(trace, span, trace.spans.task[span], 'recorded');
   if (!canCheck(trace, start, atNs)) return start;
-  return check(trace, start, atNs, nearestUserCode(trace, start.task, atNs).location !== null);
+  return check(trace, start, atNs, isCallOfUser(trace, span));
 }
 
 function startOfCommand(trace: Trace, command: Command): StartedSpan {
@@ -114,10 +113,15 @@ function check(trace: Trace, start: StartedSpan, askedNs: Nanoseconds, isOfUser:
   const context = owner?.basis === 'recorded' ? owner.span : (linksOf(trace).context[askingSlice(trace, span)] ?? -1);
   const batch = batchesOf(trace).get(span)?.requests;
   if (batch !== undefined) {
+    if (batch.length === 0) return doubted(start);
     if (owner !== null && batch.includes(owner.span)) return { ...start, sharedWith: batch.filter((each) => each !== owner.span) };
     return { span, task: -1, owner: { span: batch[0], basis: 'presumed' }, sharedWith: batch.slice(1) };
   }
-  if (context < 0) return isContested(trace, span, owner?.span ?? -1) ? doubted(start) : start;
+  if (context < 0) {
+    // The callback of a socket is presumed to work for the request that has opened it, but a pool lends it to others.
+    const isOnlyPresumed = !isOfUser && ownerOf(trace, start.task) !== null;
+    return isOnlyPresumed || isContested(trace, span, owner?.span ?? -1) ? doubted(start) : start;
+  }
   if (isOfUser && !isContested(trace, span, context)) return start;
 
   const verdict = judgeContext(trace, span, context, askedNs);

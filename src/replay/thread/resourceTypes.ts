@@ -67,6 +67,7 @@ const names: Readonly<Record<string, readonly [name: string, resource?: Resource
   SIGNREQUEST: ['crypto sign', 'crypto request'],
   JSSTREAM: ['stream'],
   STREAM_END_OF_STREAM: ['stream.finished', 'end of stream'],
+  UNDICI_POOL_QUEUED_REQUEST: ['undici_pool_queued_request', 'scope'],
   'bound-anonymous-fn': ['AsyncResource.bind'],
   ELDHISTOGRAM: ['event-loop monitor'],
 };
