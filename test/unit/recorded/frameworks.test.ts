@@ -126,8 +126,14 @@ it('the streams of a logger, which never end, are no pipeline of the run', async
 });
 
 it('the critical path names the package of code that it knows only by its thread', async () => {
-  const { time } = createCheckReport(await traceOfServer(), null);
-  expect(time.parts.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^(main.mjs ran the package|packages such as) /));
+  const builder = `${renderer}let rounds = 500;
+const next = () => exports.renderLater().then(() => rounds-- > 0 && void next());
+next();`;
+  const trace = await traceOfRun({
+    files: { 'node_modules/builder/index.js': builder, 'build.cjs': "require('builder');" },
+    args: ['build.cjs'],
+  });
+  expect(createCheckReport(trace, null).headline).toContain('went into running the package builder in build.cjs');
 });
 
 it.each([[[]], [['--profile']]])('short callbacks without a line are named after their packages, with the options %j', async (options) => {
