@@ -11,11 +11,15 @@ import type { CalledAccess } from './callers.ts';
 
 const maxPackages = 3;
 
-/** As in `--include node_modules/shop`; null if no package is known to have sent any of them. */
-export function includeOptionFor(trace: Trace, accesses: readonly CalledAccess[]): string | null {
+/** The folders of the packages that are known to have sent any of the accesses. */
+export function foldersToInclude(trace: Trace, accesses: readonly CalledAccess[]): readonly string[] {
   const folders = new Set(accesses.flatMap((access) => folderOfSender(trace, access.command) ?? folderOfRequest(trace, access) ?? []));
-  const options = [...folders].slice(0, maxPackages).map((folder) => `--include ${/^[\w@./:+-]+$/.test(folder) ? folder : `"${folder}"`}`);
-  return options.length === 0 ? null : options.join(' ');
+  return [...folders].slice(0, maxPackages);
+}
+
+/** As in `--include node_modules/shop`. */
+export function includeOptionFor(folders: readonly string[]): string {
+  return folders.flatMap((folder) => ['--include', /^[\w@./:+-]+$/.test(folder) ? folder : `"${folder}"`]).join(' ');
 }
 
 /** Relative to the folder of the run, if it is below that. */

@@ -13,7 +13,7 @@ import { accessIn, mostSpecificCall, sourceInCall } from '../../databases/races/
 import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
 import { isWarning } from '../../databases/races/findRowRaces.ts';
-import { includeOptionFor } from '../../databases/races/includeOption.ts';
+import { foldersToInclude, includeOptionFor } from '../../databases/races/includeOption.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import type { Access, Severity } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
@@ -112,9 +112,13 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
 /** Null unless it is the code of a package that decides whether a race has done harm. */
 function adviseInclude(trace: Trace, race: RowRace): TranslatableText | null {
   if (race.isHarmful) return null;
-  const option = includeOptionFor(trace, [race.read, race.write]);
-  if (option !== null)
-    return translatableText('Whether that does harm depends on the code of a package. To check it, run again with {0}', option);
+  const folders = foldersToInclude(trace, [race.read, race.write]);
+  if (folders.length > 0)
+    return translatableText(
+      'Whether that does harm depends on the code of a package. To check it, run again with {0}',
+      includeOptionFor(folders),
+      folders.join(', '),
+    );
   return race.write.isOfPackage
     ? translatableText('Whether that does harm depends on the code of a package. To check it, run again with --include and its folder.')
     : null;

@@ -7,7 +7,7 @@ import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
 import { lineOfCommand } from '../../databases/describeCommands.ts';
 import { findRowRaces } from '../../databases/races/findRowRaces.ts';
-import { includeOptionFor } from '../../databases/races/includeOption.ts';
+import { foldersToInclude, includeOptionFor } from '../../databases/races/includeOption.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { unitsOf } from '../../databases/races/units.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
@@ -60,9 +60,12 @@ export function noteUncheckedCommands(trace: Trace): void {
 
 /** Two copies of a request that write after a read are judged by what their code does with that read. */
 function notePackages(trace: Trace): void {
-  const option = includeOptionFor(trace, unitsOf(trace).accesses.filter(hasChanged));
-  if (option !== null)
-    noteUnchecked(trace, `A package has sent writes, and what it does with its reads is unknown. To check that, add ${option}`);
+  const folders = foldersToInclude(trace, unitsOf(trace).accesses.filter(hasChanged));
+  if (folders.length > 0)
+    noteUnchecked(
+      trace,
+      `A package has sent writes, and what it does with its reads is unknown. To check that, add ${includeOptionFor(folders)}`,
+    );
 }
 
 function note(trace: Trace, reason: string, commands: readonly Command[]): void {

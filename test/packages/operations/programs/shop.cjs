@@ -15,7 +15,7 @@ exports.createResolvers = (GraphQLError) => ({
   Query: {
     async items() {
       await sleep(2);
-      return database.prepare('SELECT name FROM items').all().map(({ name }) => name);
+      return Array.from(database.prepare('SELECT name FROM items').all(), ({ name }) => name);
     },
     async badge(_, { slug }) {
       await sleep(1);
