@@ -84,7 +84,8 @@ const scheduledSlicesOf = oncePerTrace((trace) => {
   for (let slice = 0; slice < trace.slices.count; slice++) {
     const kind = trace.tasks.kind[trace.slices.task[slice]];
     if (kind === taskCode.timer || kind === taskCode.immediate) isScheduled[slice] = 1;
-    else if (context[begunIn[slice]] === context[slice] && !isHandedOver(trace, links, slice)) isScheduled[slice] = isScheduled[begunIn[slice]];
+    else if (context[begunIn[slice]] === context[slice] && !isHandedOver(trace, links, slice))
+      isScheduled[slice] = isScheduled[begunIn[slice]];
   }
   return isScheduled;
 });

@@ -2,6 +2,7 @@
 
 const { createServer } = require('node:http');
 const { setTimeout: sleep } = require('node:timers/promises');
+const { createQueueHandlers } = require('queues');
 
 function createMutex() {
   const waiting = [];
@@ -134,16 +135,17 @@ exports.serve = (pool, count, fetchFor) => {
     while (list.length % count !== 0) await sleep(1);
   };
   const handlers = createHandlers(pool, untilAll);
+  const queueHandlers = createQueueHandlers(pool, count);
   const enqueue = createQueue();
   handlers.call = (name) => fetchFor(name);
   handlers.queuedCall = (name) => enqueue(() => fetchFor(name));
   return createServer(async (request, response) => {
     const [, kind, name] = request.url.split('/');
-    if (!['batch', 'leader', 'background'].includes(kind)) {
+    if (kind in handlers && !['batch', 'leader', 'background'].includes(kind)) {
       arrived.push(name);
       await untilAll(arrived);
     }
-    await handlers[kind](name.toUpperCase());
+    await (handlers[kind] ?? queueHandlers[kind])(name.toUpperCase());
     response.end();
   });
 };

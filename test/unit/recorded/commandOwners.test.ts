@@ -20,11 +20,35 @@ import { describeWork } from '../../../src/viewmodel/detail/describeWork.ts';
 import { anySpeed } from '../../support/anySpeed.ts';
 import { startFakeRedis } from '../../support/fakeRedis.ts';
 import { projectWith } from '../../support/ownerPrograms.ts';
-import { traceOfRun } from '../../support/storedRuns.ts';
+import { programFiles, traceOfRun } from '../../support/storedRuns.ts';
 
 /** With the number of commands or calls of their four requests. */
-const known = { pool: 8, checkout: 8, all: 16, mutex: 4, resolvedFirst: 4, cache: 1, unawaited: 4, call: 4 };
-const doubtful = { leftover: 4, callback: 4, queue: 8, background: 8, leader: 4, queuedCall: 4 };
+const known = {
+  pool: 8,
+  checkout: 8,
+  all: 16,
+  mutex: 4,
+  resolvedFirst: 4,
+  cache: 1,
+  unawaited: 4,
+  call: 4,
+  scope: 4,
+  afterTimer: 4,
+  atOnce: 4,
+};
+const doubtful = {
+  leftover: 4,
+  callback: 4,
+  queue: 8,
+  background: 8,
+  leader: 4,
+  queuedCall: 4,
+  outbox: 4,
+  socket: 4,
+  ahead: 4,
+  perKey: 4,
+  twoSteps: 2,
+};
 
 async function prepare(): Promise<NodeJS.ProcessEnv> {
   const other = createServer((_request, response) => response.end());
@@ -35,8 +59,8 @@ async function prepare(): Promise<NodeJS.ProcessEnv> {
 
 let served: Promise<Trace> | undefined;
 function servedTrace(): Promise<Trace> {
-  const args = ['--level=full', 'app.cjs', ...Object.keys(known), ...Object.keys(doubtful), 'batch'];
-  served ??= traceOfRun({ files: projectWith('app.cjs', 'client', 'framework'), args, thresholds: anySpeed, prepare });
+  const args = ['--level=full', 'app.cjs', ...Object.keys(known), ...Object.keys(doubtful), 'batch', 'batchCall'];
+  served ??= traceOfRun({ files: projectWith('app.cjs', 'client', 'framework', 'queues'), args, thresholds: anySpeed, prepare });
   return served;
 }
 
@@ -76,6 +100,26 @@ describe('the owner of what a package sends', () => {
     const trace = await servedTrace();
     const children = requestsOf(trace, 'batch').map((span) => reportFlow(trace, span).children.map(({ name }) => name));
     expect(children).toEqual(Array(4).fill(['Redis DBSIZE']));
+  });
+
+  it('is each request of a batch whose client settles at the end of the body', async () => {
+    const trace = await servedTrace();
+    const children = requestsOf(trace, 'batchCall').map((span) => reportFlow(trace, span).children.map(({ name }) => name));
+    expect(children).toEqual(Array(4).fill([expect.stringMatching(/\/all$/)]));
+  });
+
+  it('is the job, and not the code that has started its worker', async () => {
+    const files = {
+      ...projectWith('jobs.cjs', 'client'),
+      'node_modules/graphile-worker/package.json': '{ "name": "graphile-worker", "version": "0.17.0" }',
+      'node_modules/graphile-worker/dist/worker.js': programFiles('owners', 'worker.cjs')['worker.cjs'],
+    };
+    const trace = await traceOfRun({ files, args: ['--level=full', 'jobs.cjs'], thresholds: anySpeed, prepare });
+    const ofJobs = commandsOf(trace).filter((command) => nameOf(trace, command) !== 'Redis PING');
+    const owners = ofJobs.map(({ span }) => ownerOfStart(trace, startsOf(trace).get(span)!));
+    expect(owners.map((owner) => owner && nameOfSpan(trace, owner.span))).toEqual(
+      ['TTL', 'TYPE'].map((name) => expect.stringContaining(name)),
+    );
   });
 
   it('can be unknown, which only the requests of that time say', async () => {
