@@ -44,6 +44,7 @@ export const batchesOf: (trace: Trace) => ReadonlyMap<SpanIndex, Batch> = oncePe
     const requests = [...new Set(members.map((slice) => context[slice]))];
     if (requests.length < 2) continue;
     const sent = findSent(trace, settler, lastToWait(trace, members), settlers);
+    for (const sibling of askedIn(trace).get(askingSlice(trace, span)) ?? []) sent.add(sibling);
     for (const each of sent) batches.set(each, { requests: sent.size === 1 ? requests : [], settler });
   }
   return batches;
@@ -86,7 +87,7 @@ function findSent(
   settler: SliceIndex,
   limit: SliceIndex,
   settlers: ReadonlyMap<SliceIndex, unknown>,
-): ReadonlySet<SpanIndex> {
+): Set<SpanIndex> {
   const sent = new Set<SpanIndex>();
   const reached = new Set([settler]);
   for (const slice of reached)
@@ -96,6 +97,12 @@ function findSent(
     }
   return sent;
 }
+
+/** By slice: the commands and calls that it has asked for, as far as their responses have resumed code. */
+const askedIn = oncePerTrace((trace) => {
+  const answered = new Set(linksOf(trace).response.filter((span) => span >= 0));
+  return Map.groupBy(answered, (span) => askingSlice(trace, span));
+});
 
 /** A slice and those that have led to it, as far as they have run after `limit`. The last one is the dispatch. */
 function pathAfter(trace: Trace, last: SliceIndex, limit: SliceIndex): readonly SliceIndex[] {
