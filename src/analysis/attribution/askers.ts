@@ -3,26 +3,25 @@
 // A queue runs the job of one request in the context of another. So the context counts only with a reason:
 //
 //     no other request was open             nobody else can have asked
-//     the request has waited for it         see awaitedWork.ts
-//     the request has started it directly   and its response has reached no other request
+//     the request has waited for it         and it was not just ahead in a queue: see awaitedWork.ts and servingLoops.ts
+//     the request has started it directly   and its response has reached no other request: see directStarts.ts
 
-import { spanCode, taskCode } from '../../model/codes.ts';
+import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { Command } from '../../model/trace/commands.ts';
-import type { SliceIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { isUserTask } from '../../model/userCode.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { awaitedWorkOf } from './awaitedWork.ts';
 import { askingSlice } from './batches.ts';
 import { connectionsOf, sentAt } from './commandFacts.ts';
+import { isStartedDirectly } from './directStarts.ts';
 import { contextOfAsker, firstReaction, handoversOf, isContested } from './handovers.ts';
 import { isSharedHandle, recordedOwnerAt } from './owners.ts';
-import { servedInLoops } from './servingLoops.ts';
-import { isHandedOver, linksOf, sliceAt } from './sliceLinks.ts';
+import { mayBeAhead } from './servingLoops.ts';
+import { linksOf, sliceAt } from './sliceLinks.ts';
 
 /**
  * - `awaited`: the request of the context has waited for the response.
@@ -68,64 +67,6 @@ export function judgeContext(trace: Trace, span: SpanIndex, context: SpanIndex, 
   // The end of a request that hangs can't confirm anything.
   if (!followed.has(context) && !lenders.has(context)) return 'likely';
   return isStartedDirectly(trace, askingSlice(trace, span), askedNs, lenders.has(context)) ? 'likely' : 'unproven';
-}
-
-/** A request also waits for the jobs that are ahead of its own in a queue. The holder of a lock has neither a loop nor a timer to send for it. */
-function mayBeAhead(trace: Trace, span: SpanIndex, context: SpanIndex): boolean {
-  if (servedInLoops(trace).has(span)) return true;
-  return isContested(trace, span, context) && scheduledSlicesOf(trace)[askingSlice(trace, span)] === 1;
-}
-
-/** By slice: 1 if it descends from the callback of a timer or an immediate, and nothing was handed over to it since. */
-const scheduledSlicesOf = oncePerTrace((trace) => {
-  const links = linksOf(trace);
-  const { begunIn, context } = links;
-  const isScheduled = new Uint8Array(trace.slices.count);
-  for (let slice = 0; slice < trace.slices.count; slice++) {
-    const kind = trace.tasks.kind[trace.slices.task[slice]];
-    if (kind === taskCode.timer || kind === taskCode.immediate) isScheduled[slice] = 1;
-    else if (context[begunIn[slice]] === context[slice] && !isHandedOver(trace, links, slice))
-      isScheduled[slice] = isScheduled[begunIn[slice]];
-  }
-  return isScheduled;
-});
-
-/** Whether code of the user has made an outgoing call directly. That it has loaded or called a package earlier says nothing. */
-export function isCallOfUser(trace: Trace, call: SpanIndex): boolean {
-  const { begunIn, context } = linksOf(trace);
-  if (isUserTask(trace, trace.spans.task[call])) return true;
-  for (let slice = askingSlice(trace, call); slice >= 0; slice = begunIn[slice]) {
-    if (isUserTask(trace, trace.slices.task[slice])) return true;
-    if (context[begunIn[slice]] !== context[slice] || !followsDirectly(trace, slice)) break;
-  }
-  return false;
-}
-
-/** Whether no timer and no response lies between a slice and the one in which it has begun. It may have waited for a lock or a pool. */
-function followsDirectly(trace: Trace, slice: SliceIndex): boolean {
-  const links = linksOf(trace);
-  const { begunIn, wokenIn, response, context, turn } = links;
-  if (turn[begunIn[slice]] === turn[slice]) return true;
-  const hasNotWaited = response[slice] < 0 && wokenIn[slice] === begunIn[slice];
-  const first = firstReaction(trace, slice);
-  return hasNotWaited || (isHandedOver(trace, links, first) && context[wokenIn[first]] >= 0);
-}
-
-/** Whether the request's own code has led to a slice without a timer or a response in between. */
-function isStartedDirectly(trace: Trace, asking: SliceIndex, askedNs: Nanoseconds, isLent: boolean): boolean {
-  const { begunIn, context } = linksOf(trace);
-  const { slices: awaited, returnsTo } = awaitedWorkOf(trace);
-  let slice = asking;
-  let atNs = askedNs;
-  while (isLent || awaited[slice] === 0) {
-    const earlier = begunIn[slice];
-    if (earlier < 0 || context[earlier] !== context[slice]) return true;
-    if (!followsDirectly(trace, slice)) return false;
-    atNs = trace.tasks.createdNs.at(trace.slices.task[slice]);
-    slice = earlier;
-  }
-  // A loop that has given the request its result continues with the job of another one.
-  return returnsTo[slice] === 0 || atNs < trace.waits.readyNs.at(waitBefore(trace, returnsTo[slice]));
 }
 
 /**

@@ -82,12 +82,7 @@ function lastToWait(trace: Trace, members: readonly SliceIndex[]): SliceIndex {
 }
 
 /** The commands and calls that have led to `settler`, and were asked for after `limit`. The search ends at the previous batch of a loop. */
-function findSent(
-  trace: Trace,
-  settler: SliceIndex,
-  limit: SliceIndex,
-  settlers: ReadonlyMap<SliceIndex, unknown>,
-): Set<SpanIndex> {
+function findSent(trace: Trace, settler: SliceIndex, limit: SliceIndex, settlers: ReadonlyMap<SliceIndex, unknown>): Set<SpanIndex> {
   const sent = new Set<SpanIndex>();
   const reached = new Set([settler]);
   for (const slice of reached)

@@ -1,19 +1,40 @@
-// Finds the commands of a loop that works through the jobs of several requests, while the request that has started it waits for it.
+// Finds the commands of a loop or a timer that works through the jobs of several requests, while the request that has started it waits.
 //
 //     response ── handover ── response ── handover      The holder of a lock would have had to get it again in between.
 
+import { taskCode } from '../../model/codes.ts';
 import type { EventIndex, SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { batchesOf } from './batches.ts';
-import { handoversOf } from './handovers.ts';
+import { askingSlice, batchesOf } from './batches.ts';
+import { handoversOf, isContested } from './handovers.ts';
 import { isHandedOver, ledBy, linksOf } from './sliceLinks.ts';
 
 const stages = { none: 0, handedOver: 1, sentAgain: 2 } as const;
 
-/** The spans of these commands and outgoing calls. O(slices). */
-export const servedInLoops: (trace: Trace) => ReadonlySet<SpanIndex> = oncePerTrace((trace) => {
+/** A request also waits for the jobs that are ahead of its own in a queue. The holder of a lock has neither a loop nor a timer to send for it. */
+export function mayBeAhead(trace: Trace, span: SpanIndex, context: SpanIndex): boolean {
+  if (servedInLoops(trace).has(span)) return true;
+  return isContested(trace, span, context) && scheduledSlicesOf(trace)[askingSlice(trace, span)] === 1;
+}
+
+/** By slice: 1 if it descends from the callback of a timer or an immediate, and nothing was handed over to it since. */
+const scheduledSlicesOf = oncePerTrace((trace) => {
+  const links = linksOf(trace);
+  const { begunIn, context } = links;
+  const isScheduled = new Uint8Array(trace.slices.count);
+  for (let slice = 0; slice < trace.slices.count; slice++) {
+    const kind = trace.tasks.kind[trace.slices.task[slice]];
+    if (kind === taskCode.timer || kind === taskCode.immediate) isScheduled[slice] = 1;
+    else if (context[begunIn[slice]] === context[slice] && !isHandedOver(trace, links, slice))
+      isScheduled[slice] = isScheduled[begunIn[slice]];
+  }
+  return isScheduled;
+});
+
+/** The commands and outgoing calls of loops. O(slices). */
+const servedInLoops = oncePerTrace((trace): ReadonlySet<SpanIndex> => {
   const links = linksOf(trace);
   const handsOver = findPassingOn(trace);
   const served = new Set<SpanIndex>();

@@ -69,7 +69,7 @@ export const linksOf: (trace: Trace) => SliceLinks = oncePerTrace((trace) => {
 
 /** The function returns the code behind the settle of a promise. That promise may have followed others. */
 export function createWakerSearch(trace: Trace): (settle: EventIndex) => Waker {
-  const { events, slices } = trace;
+  const { events, slices, tasks } = trace;
   const commands = bySettle(trace);
   const callOf = callSearchOf(trace);
   return (settle) => {
@@ -78,7 +78,9 @@ export function createWakerSearch(trace: Trace): (settle: EventIndex) => Waker {
       const slice = sliceAt(trace, events.task[event], atNs);
       const command = commands.get(event);
       if (command !== undefined) return { slice: -1, response: command.span };
-      if (slice >= 0 && slices.endNs.at(slice) >= atNs) return { slice, response: callOf(slice) };
+      // An async function of the user settles its promise right after its last slice.
+      const isReturn = events.cause[event] < 0 && functionCodes.has(tasks.kind[events.task[event]]);
+      if (slice >= 0 && (isReturn || slices.endNs.at(slice) >= atNs)) return { slice, response: callOf(slice) };
     }
     return noWaker;
   };

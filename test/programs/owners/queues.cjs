@@ -55,6 +55,10 @@ exports.createQueueHandlers = (pool, count) => {
   const runInScope = collect(count, (jobs) => jobs.map(({ name, resolve }) => resolve(name())));
   const untilAll = collect(count, resolveAll);
   const acquire = async () => pool.acquire();
+  const sendBoth = async () => {
+    await send('DBSIZE');
+    await send('TIME');
+  };
   return {
     async outbox(name) {
       addToOutbox(name);
@@ -66,11 +70,7 @@ exports.createQueueHandlers = (pool, count) => {
       own.resolve(await send(own.name));
     }),
     perKey: collect(count, (jobs) => Promise.all(jobs.map(({ name }) => send(name))).then(() => resolveAll(jobs))),
-    twoSteps: collect(count, async (jobs) => {
-      await send('DBSIZE');
-      await send('TIME');
-      resolveAll(jobs);
-    }),
+    twoSteps: collect(count, (jobs) => sendBoth().then(() => resolveAll(jobs))),
     batchCall: collect(count, (jobs) => download('all').then(() => resolveAll(jobs))),
     scope(name) {
       const scope = new AsyncResource('UNDICI_POOL_QUEUED_REQUEST');

@@ -108,6 +108,16 @@ describe('the owner of what a package sends', () => {
     expect(children).toEqual(Array(4).fill([expect.stringMatching(/\/all$/)]));
   });
 
+  it.each(['perKey', 'twoSteps'] as const)('is unknown with %s in a batch function of the user', async (kind) => {
+    const files = {
+      ...projectWith('app.cjs', 'client', 'framework'),
+      ...programFiles('owners', 'queues.cjs'),
+      'node_modules/queues/index.js': "module.exports = require('../../queues.cjs');",
+    };
+    const trace = await traceOfRun({ files, args: ['--level=full', 'app.cjs', 'perKey', 'twoSteps'], thresholds: anySpeed, prepare });
+    expect(verdictsOf(trace, kind)).toEqual(Array(doubtful[kind]).fill('unknown'));
+  });
+
   it('is the job, and not the code that has started its worker', async () => {
     const files = {
       ...projectWith('jobs.cjs', 'client'),
