@@ -9,6 +9,7 @@
 //
 // A dispatch that sends several commands may send one for each request, or each for all. The trace does not show which.
 
+import { functionCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex, SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
@@ -70,10 +71,17 @@ function findMembers(trace: Trace, span: SpanIndex, settler: SliceIndex, waiters
   if (awaited[settler] === 1) {
     const dispatch = path.at(-1)!;
     const waiting = begunIn[members[0]];
-    const isSetLater = turn[dispatch] !== turn[waiting] && begunIn[dispatch] > waiting;
+    const isSetLater = turn[dispatch] !== turn[waiting] && settingSlice(trace, dispatch) > waiting;
     if (context[members[0]] !== context[settler] || isSetLater || response[dispatch] >= 0) return [];
   }
   return members;
+}
+
+/** The slice in which a callback was scheduled, or a function has begun to wait. An interval has run in between. */
+function settingSlice(trace: Trace, slice: SliceIndex): SliceIndex {
+  const { kind, parent, createdNs } = trace.tasks;
+  const task = trace.slices.task[slice];
+  return functionCodes.has(kind[task]) ? linksOf(trace).begunIn[slice] : sliceAt(trace, parent[task], createdNs.at(task));
 }
 
 function lastToWait(trace: Trace, members: readonly SliceIndex[]): SliceIndex {

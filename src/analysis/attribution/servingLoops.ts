@@ -11,6 +11,7 @@ import { askingSlice, batchesOf } from './batches.ts';
 import { handoversOf, isContested } from './handovers.ts';
 import { isHandedOver, ledBy, linksOf } from './sliceLinks.ts';
 
+const scheduledCodes: ReadonlySet<number> = new Set([taskCode.timer, taskCode.interval, taskCode.immediate]);
 const stages = { none: 0, handedOver: 1, sentAgain: 2 } as const;
 
 /** A request also waits for the jobs that are ahead of its own in a queue. The holder of a lock has neither a loop nor a timer to send for it. */
@@ -26,7 +27,7 @@ const scheduledSlicesOf = oncePerTrace((trace) => {
   const isScheduled = new Uint8Array(trace.slices.count);
   for (let slice = 0; slice < trace.slices.count; slice++) {
     const kind = trace.tasks.kind[trace.slices.task[slice]];
-    if (kind === taskCode.timer || kind === taskCode.immediate) isScheduled[slice] = 1;
+    if (scheduledCodes.has(kind)) isScheduled[slice] = 1;
     else if (context[begunIn[slice]] === context[slice] && !isHandedOver(trace, links, slice))
       isScheduled[slice] = isScheduled[begunIn[slice]];
   }
