@@ -2,7 +2,7 @@
 //
 //     response ── handover ── response ── handover      The holder of a lock would have had to get it again in between.
 
-import { taskCode } from '../../model/codes.ts';
+import { taskCode, timerCodes } from '../../model/codes.ts';
 import type { EventIndex, SliceIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { waitBefore } from '../blocks/blocks.ts';
@@ -11,7 +11,7 @@ import { askingSlice, batchesOf } from './batches.ts';
 import { handoversOf, isContested } from './handovers.ts';
 import { isHandedOver, ledBy, linksOf } from './sliceLinks.ts';
 
-const scheduledCodes: ReadonlySet<number> = new Set([taskCode.timer, taskCode.interval, taskCode.immediate]);
+const scheduledCodes: ReadonlySet<number> = new Set([...timerCodes, taskCode.immediate]);
 const stages = { none: 0, handedOver: 1, sentAgain: 2 } as const;
 
 /** A request also waits for the jobs that are ahead of its own in a queue. The holder of a lock has neither a loop nor a timer to send for it. */

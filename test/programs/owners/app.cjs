@@ -11,7 +11,10 @@ async function main() {
   const server = serve(pool, names.length, (name) => fetch(`${process.env.OTHER_URL}/${name.toLowerCase()}`));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   for (const kind of process.argv.slice(2)) {
-    await Promise.all(names.map(async (name) => (await fetch(`http://127.0.0.1:${server.address().port}/${kind}/${name}`)).text()));
+    // The parser passes on a body before the first microtask of the handler.
+    const options = kind === 'atOnce' ? { method: 'POST', body: 'body' } : {};
+    const urlOf = (name) => `http://127.0.0.1:${server.address().port}/${kind}/${name}`;
+    await Promise.all(names.map(async (name) => (await fetch(urlOf(name), options)).text()));
     // The work that the requests have left running ends before the next kind begins.
     await new Promise((resolve) => setTimeout(resolve, 100));
   }

@@ -135,7 +135,7 @@ exports.serve = (pool, count, fetchFor) => {
     while (list.length % count !== 0) await sleep(1);
   };
   const handlers = createHandlers(pool, untilAll);
-  const queueHandlers = createQueueHandlers(pool, count);
+  const queueHandlers = createQueueHandlers(pool, count, (promise, callback) => promise.then(callback));
   const enqueue = createQueue();
   handlers.call = (name) => fetchFor(name);
   handlers.queuedCall = (name) => enqueue(() => fetchFor(name));

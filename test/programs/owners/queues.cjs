@@ -4,6 +4,7 @@ const { AsyncResource } = require('node:async_hooks');
 const { once } = require('node:events');
 const { get } = require('node:http');
 const { connect, createServer } = require('node:net');
+const { setTimeout: sleep } = require('node:timers/promises');
 
 /** Settles at the end of the body, as Axios does. */
 function download(name) {
@@ -49,12 +50,13 @@ function createRelay() {
   };
 }
 
-exports.createQueueHandlers = (pool, count) => {
+/** `after` calls `then`, as a data loader does with the result of its batch function. */
+exports.createQueueHandlers = (pool, count, after) => {
   const send = (name) => pool.send(name, 'key');
   const addToOutbox = collect(count, (jobs) => jobs.map(({ name }) => download(name)));
   const runInScope = collect(count, (jobs) => jobs.map(({ name, resolve }) => resolve(name())));
   const untilAll = collect(count, resolveAll);
-  const acquire = async () => pool.acquire();
+  const acquire = () => new Promise((resolve) => resolve(pool.acquire()));
   const sendBoth = async () => {
     await send('DBSIZE');
     await send('TIME');
@@ -69,8 +71,8 @@ exports.createQueueHandlers = (pool, count) => {
       other.resolve(await send(other.name));
       own.resolve(await send(own.name));
     }),
-    perKey: collect(count, (jobs) => Promise.all(jobs.map(({ name }) => send(name))).then(() => resolveAll(jobs))),
-    twoSteps: collect(count, (jobs) => sendBoth().then(() => resolveAll(jobs))),
+    perKey: collect(count, (jobs) => after(Promise.all(jobs.map(({ name }) => send(name).then(() => name))), () => resolveAll(jobs))),
+    twoSteps: collect(count, (jobs) => after(sendBoth(), () => resolveAll(jobs))),
     batchCall: collect(count, (jobs) => download('all').then(() => resolveAll(jobs))),
     scope(name) {
       const scope = new AsyncResource('UNDICI_POOL_QUEUED_REQUEST');
@@ -79,6 +81,7 @@ exports.createQueueHandlers = (pool, count) => {
     async afterTimer(name) {
       const sendOnce = async () => {
         const connection = await acquire();
+        await sleep(10);
         await connection.send(name, 'key');
         pool.release(connection);
       };

@@ -73,7 +73,7 @@ function requestsOf(trace: Trace, kind: string): readonly number[] {
 
 /** For each command and call of a kind: whether its owner is right, wrong or unknown. */
 function verdictsOf(trace: Trace, kind: string): readonly string[] {
-  const ofClient = [...startsOf(trace).keys()].filter((span) => /^GET [^/]+\/\w+\/\w+$/.test(nameOfSpan(trace, span)));
+  const ofClient = [...startsOf(trace).keys()].filter((span) => /^\w+ [^/]+\/\w+\/\w+$/.test(nameOfSpan(trace, span)));
   const times = ofClient.map((span) => ({ kind: nameOfSpan(trace, span).split('/')[1], ns: trace.spans.startNs.at(span) }));
   const kindAt = (ns: number) => times.findLast((each) => each.ns <= ns)?.kind;
   const own = [...startsOf(trace).values()].filter(({ span }) => !ofClient.includes(span) && kindAt(trace.spans.startNs.at(span)) === kind);
@@ -81,7 +81,7 @@ function verdictsOf(trace: Trace, kind: string): readonly string[] {
     const owner = ownerOfStart(trace, start);
     const name = nameOfSpan(trace, start.span).split(/[ /]/).at(-1)!.toLowerCase();
     if (owner === null) return 'unknown';
-    return nameOfSpan(trace, owner.span) === `GET /${kind}/${name}` ? 'right' : 'wrong';
+    return nameOfSpan(trace, owner.span).endsWith(` /${kind}/${name}`) ? 'right' : 'wrong';
   });
 }
 
