@@ -36,7 +36,7 @@ export const editorWording: EditorWording = {
   'No fault can affect these messages, because a package delivers them: {0}. Add --include with its folder.': translatable(
     'No fault can affect these messages, because a package delivers them: {0}. Select that package in Record More….',
   ),
-  'Whether that does harm depends on the code of a package. To check it, run again with {0}': translatable(
+  'Whether that does harm depends on the code of a package. To check it, run again with --include {0}': translatable(
     'Whether that does harm depends on the code of a package. To check it, add {1} to the setting traceConcurrency.include.',
   ),
   'Whether that does harm depends on the code of a package. To check it, run again with --include and its folder.': translatable(

@@ -17,9 +17,10 @@ export function foldersToInclude(trace: Trace, accesses: readonly CalledAccess[]
   return [...folders].slice(0, maxPackages);
 }
 
-/** As in `--include node_modules/shop`. */
-export function includeOptionFor(folders: readonly string[]): string {
-  return folders.flatMap((folder) => ['--include', /^[\w@./:+-]+$/.test(folder) ? folder : `"${folder}"`]).join(' ');
+/** What follows the first `--include` on a command line that includes all of the folders. */
+export function includeArgumentsFor(folders: readonly string[]): string {
+  const words = folders.flatMap((folder) => ['--include', /^[\w@./:+-]+$/.test(folder) ? folder : `"${folder}"`]);
+  return words.slice(1).join(' ');
 }
 
 /** Relative to the folder of the run, if it is below that. */

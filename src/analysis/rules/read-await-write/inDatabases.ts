@@ -13,7 +13,7 @@ import { accessIn, mostSpecificCall, sourceInCall } from '../../databases/races/
 import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
 import { isWarning } from '../../databases/races/findRowRaces.ts';
-import { foldersToInclude, includeOptionFor } from '../../databases/races/includeOption.ts';
+import { foldersToInclude, includeArgumentsFor } from '../../databases/races/includeOption.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import type { Access, Severity } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
@@ -115,8 +115,8 @@ function adviseInclude(trace: Trace, race: RowRace): TranslatableText | null {
   const folders = foldersToInclude(trace, [race.read, race.write]);
   if (folders.length > 0)
     return translatableText(
-      'Whether that does harm depends on the code of a package. To check it, run again with {0}',
-      includeOptionFor(folders),
+      'Whether that does harm depends on the code of a package. To check it, run again with --include {0}',
+      includeArgumentsFor(folders),
       folders.join(', '),
     );
   return race.write.isOfPackage

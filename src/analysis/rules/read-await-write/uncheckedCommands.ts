@@ -1,5 +1,6 @@
 // Says which commands of databases were not checked for races, and why.
 
+import { forAudience } from '../../../model/texts/audience.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import { shortLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -7,7 +8,7 @@ import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
 import { lineOfCommand } from '../../databases/describeCommands.ts';
 import { findRowRaces } from '../../databases/races/findRowRaces.ts';
-import { foldersToInclude, includeOptionFor } from '../../databases/races/includeOption.ts';
+import { foldersToInclude, includeArgumentsFor } from '../../databases/races/includeOption.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { unitsOf } from '../../databases/races/units.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
@@ -61,11 +62,12 @@ export function noteUncheckedCommands(trace: Trace): void {
 /** Two copies of a request that write after a read are judged by what their code does with that read. */
 function notePackages(trace: Trace): void {
   const folders = foldersToInclude(trace, unitsOf(trace).accesses.filter(hasChanged));
-  if (folders.length > 0)
-    noteUnchecked(
-      trace,
-      `A package has sent writes, and what it does with its reads is unknown. To check that, add ${includeOptionFor(folders)}`,
-    );
+  if (folders.length === 0) return;
+  const advice = forAudience({
+    terminal: `add --include ${includeArgumentsFor(folders)}`,
+    editor: `add ${folders.join(', ')} to the setting traceConcurrency.include.`,
+  });
+  noteUnchecked(trace, `A package has sent writes, and what it does with its reads is unknown. To check that, ${advice}`);
 }
 
 function note(trace: Trace, reason: string, commands: readonly Command[]): void {
