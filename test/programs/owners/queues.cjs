@@ -4,7 +4,6 @@ const { AsyncResource } = require('node:async_hooks');
 const { once } = require('node:events');
 const { get } = require('node:http');
 const { connect, createServer } = require('node:net');
-const { setTimeout: sleep } = require('node:timers/promises');
 
 /** Settles at the end of the body, as Axios does. */
 function download(name) {
@@ -81,12 +80,11 @@ exports.createQueueHandlers = (pool, count, after) => {
     async afterTimer(name) {
       const sendOnce = async () => {
         const connection = await acquire();
-        await sleep(10);
         await connection.send(name, 'key');
         pool.release(connection);
       };
       await untilAll();
-      await new Promise((resolve) => setTimeout(() => sendOnce().then(resolve), 1));
+      await new Promise((resolve) => setImmediate(() => sendOnce().then(resolve)));
     },
     atOnce(name) {
       Promise.resolve().then(() => send(name));
