@@ -55,10 +55,10 @@ exports.createQueueHandlers = (pool, count, after) => {
   const addToOutbox = collect(count, (jobs) => jobs.map(({ name }) => download(name)));
   const runInScope = collect(count, (jobs) => jobs.map(({ name, resolve }) => resolve(name())));
   const untilAll = collect(count, resolveAll);
-  const acquire = () => new Promise((resolve) => resolve(pool.acquire()));
   const sendBoth = async () => {
     await send('DBSIZE');
-    await send('TIME');
+    await send('TIME').catch(console.error);
+    return true;
   };
   return {
     async outbox(name) {
@@ -79,7 +79,10 @@ exports.createQueueHandlers = (pool, count, after) => {
     },
     async afterTimer(name) {
       const sendOnce = async () => {
-        const connection = await acquire();
+        // Two reactions get the connection, as in Sequelize.
+        const taken = pool.acquire();
+        await taken;
+        const connection = await taken;
         await connection.send(name, 'key');
         pool.release(connection);
       };
@@ -87,8 +90,8 @@ exports.createQueueHandlers = (pool, count, after) => {
       await new Promise((resolve) => setImmediate(() => sendOnce().then(resolve)));
     },
     atOnce(name) {
-      Promise.resolve().then(() => send(name));
-      return untilAll();
+      Promise.resolve().then(() => void send(name));
+      return new Promise((resolve) => setTimeout(resolve, 50));
     },
   };
 };
