@@ -21,8 +21,10 @@ export function joinedWakers(trace: Trace, slice: SliceIndex): readonly Waker[] 
   const { slices, tasks, aggregates } = trace;
   const row = tasks.source[slices.task[slice]] === 0 ? -1 : aggregateOfWait(trace, waitBefore(trace, slice));
   if (row < 0) return none;
-  const settles = aggregates.memberSettle.slice(aggregates.firstMember[row], aggregates.firstMember[row + 1]);
-  return Array.from(settles, (settle) => wakerSearchOf(trace)(settle)).filter((waker) => waker.slice < slice);
+  const first = aggregates.firstMember[row];
+  const length = aggregates.firstMember[row + 1] - first;
+  const wakers = Array.from({ length }, (_, at) => wakerSearchOf(trace)(aggregates.memberSettle[first + at]));
+  return wakers.filter((waker) => waker.slice < slice);
 }
 
 /** All that has directly led to a slice: earlier slices in its context, and responses. */
