@@ -90,7 +90,7 @@ exports.createQueueHandlers = (pool, count, after) => {
       await new Promise((resolve) => setImmediate(() => sendOnce().then(resolve)));
     },
     atOnce(name) {
-      Promise.resolve().then(() => void send(name));
+      Promise.resolve().then(() => void send(name)).catch(console.error);
       return new Promise((resolve) => setTimeout(resolve, 50));
     },
   };
