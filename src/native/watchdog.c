@@ -15,8 +15,6 @@
 /** The interval between samples grows to this part of the stall's duration: an hour has about 170 samples. */
 #define BACKOFF 16
 #define MAX_SAMPLE_LENGTH 4096
-/** A thread that answers later was waiting at the tick, and its stack would show the start of its next callback. */
-#define MAX_DELAY_NS 100000ULL
 
 static uv_mutex_t lock;
 static uv_cond_t woken;
@@ -33,9 +31,9 @@ static struct {
   uint64_t origin_ns, progress_ns, sampled_ns;
   /** The value of `progress_ns` when the pending interrupt was requested. */
   uint64_t requested_ns;
-  /** When the pending interrupt of a tick was requested; 0 if there is none. */
-  uint64_t tick_ns;
-  bool is_woken, is_requested, has_file, samples_ticks;
+  /** The idle time of the event loop when the pending interrupt of a tick was requested. */
+  uint64_t tick_idle_ns;
+  bool is_woken, is_requested, has_file, samples_ticks, is_tick_requested;
 } state;
 
 /** Used only by the main thread. */
@@ -139,17 +137,18 @@ static void on_tick_interrupt(void *isolate, void *data) {
   uv_mutex_lock(&lock);
   uint64_t now_ns = uv_hrtime();
   bool has_room = ticks.length + MAX_SAMPLE_LENGTH <= sizeof ticks.text;
-  if (state.isolate == isolate && now_ns - state.tick_ns <= MAX_DELAY_NS && has_room)
+  // If the thread has waited since the tick, its stack would show the start of its next callback.
+  if (state.isolate == isolate && uv_metrics_idle_time(state.loop) == state.tick_idle_ns && has_room)
     ticks.length += write_sample(ticks.text + ticks.length, now_ns, now_ns);
-  state.tick_ns = 0;
+  state.is_tick_requested = false;
   uv_mutex_unlock(&lock);
 }
 
 /** A long stall has samples of its own. */
 static void request_tick_sample(void) {
-  uint64_t now_ns = uv_hrtime();
-  if (!state.samples_ticks || state.tick_ns != 0 || now_ns - state.progress_ns >= LONG_NS) return;
-  state.tick_ns = now_ns;
+  if (!state.samples_ticks || state.is_tick_requested || uv_hrtime() - state.progress_ns >= LONG_NS) return;
+  state.is_tick_requested = true;
+  state.tick_idle_ns = uv_metrics_idle_time(state.loop);
   v8.request_interrupt(state.isolate, on_tick_interrupt, NULL);
 }
 

@@ -2,7 +2,7 @@
 
 import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
 import { senderWithoutLine } from '../analysis/attribution/commandSenders.ts';
-import { countUnownedDuring } from '../analysis/attribution/missingCommands.ts';
+import { countUnownedDuring, mayLackSampledCommands } from '../analysis/attribution/missingCommands.ts';
 import { startsOf } from '../analysis/attribution/startedSpans.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -11,6 +11,7 @@ import { t } from '../text/translate.ts';
 
 /** Empty if all commands that were sent during an activity are accounted for. */
 export function describeUnowned(trace: Trace, activity: SpanIndex): string {
+  if (mayLackSampledCommands(trace, activity)) return t('Commands can be missing here. Under load, only samples of them were recorded.');
   const count = countUnownedDuring(trace, activity);
   if (count === 0) return '';
   return t('Commands can be missing here. Sent meanwhile for an unknown request: {0}.', formatCount(count));

@@ -3,6 +3,7 @@
 import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
 import { senderWithoutLine } from '../analysis/attribution/commandSenders.ts';
 import type { RepeatedTime } from '../analysis/attribution/repeats.ts';
+import { thresholds } from '../analysis/rules/sequential-awaits/thresholds.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { formatCount } from '../text/format.ts';
@@ -19,9 +20,9 @@ export function nameOfRepeats(trace: Trace, span: SpanIndex): string {
   return commandOfSpan(trace).has(span) ? titleOfActivity(trace, span, false) : trace.strings[trace.spans.name[span]];
 }
 
-/** Empty if some of the repeats have overlapped. */
-export function describeRepeats({ isSequential }: RepeatedTime): string {
-  return isSequential ? t('one after another') : '';
+/** Empty if some of the repeats have overlapped, or if they are too few to suggest a loop. */
+export function describeRepeats({ isSequential, count }: RepeatedTime): string {
+  return isSequential && count >= thresholds.minQueries.value ? t('one after another') : '';
 }
 
 /** As {@link describeRepeats}, with the package that has sent all commands whose sender is known. */

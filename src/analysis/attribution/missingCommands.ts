@@ -5,6 +5,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isWatched } from '../coverage.ts';
+import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { callsOf } from './commandCalls.ts';
 import { commandOfSpan } from './commandFacts.ts';
@@ -19,6 +20,15 @@ export function countUnownedDuring(trace: Trace, activity: SpanIndex): number {
   const countUntil = (atNs: number): number => countBefore(times.length, (at) => !(startNs.at(times[at].span) > atNs));
   return countUntil(endNs.at(activity)) - countUntil(startNs.at(activity));
 }
+
+/** Whether the tracer had begun to record only samples of commands in the thread of an activity, before that has ended. */
+export function mayLackSampledCommands(trace: Trace, activity: SpanIndex): boolean {
+  const { kind, thread, endNs } = trace.spans;
+  const first = omissionsOf(trace).get(thread[activity])?.at(0);
+  return ownerCodes.has(kind[activity]) && first !== undefined && !(endNs.at(activity) < first.timeNs);
+}
+
+const omissionsOf = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'commandsOmitted')));
 
 /** By thread, in the order of their starts. */
 const unownedOf = oncePerTrace((trace) => {

@@ -15,6 +15,7 @@ export interface RepeatedTime extends TimeRange {
   readonly ns: Nanoseconds;
   /** Whether each has ended before the next one started. */
   readonly isSequential: boolean;
+  readonly count: number;
 }
 
 /** Two rows take no more room than their fold would save. */
@@ -43,6 +44,7 @@ export function timeOfRepeats(trace: Trace, spans: readonly SpanIndex[]): Repeat
   const thread = trace.spans.thread[spans[0]];
   return {
     ...whole,
+    count: spans.length,
     ns: unionWithin(ranges, whole).reduce((sum, { fromNs, toNs }) => sum + unheldTime(trace, thread, fromNs, toNs), 0),
     isSequential: ranges.every(({ fromNs }, at) => at === 0 || ranges[at - 1].toNs <= fromNs),
   };

@@ -4,7 +4,7 @@ import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
 import { routeOfRequest } from '../../analysis/activities/operations.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { countUnownedDuring } from '../../analysis/attribution/missingCommands.ts';
-import { groupRepeats, isCommandOrCall, timeOfRepeats } from '../../analysis/attribution/repeats.ts';
+import { timeOfRepeats } from '../../analysis/attribution/repeats.ts';
 import { durationOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
 import { outputOfActivity, partsOfFlow, placeOfActivity, sendsBefore } from '../../analysis/flows/flowTree.ts';
@@ -39,6 +39,7 @@ import { formatLocation, moreLines, wrap } from '../terminal/style.ts';
 import type { Column } from '../terminal/table.ts';
 import { tableLines } from '../terminal/table.ts';
 import { createMatcher } from './flowReport.ts';
+import { hasExactPlace, withRepeatsJoined } from './repeatedParts.ts';
 
 type Cells = readonly [title: string, where: string, result: string, time: string, remarks: string];
 
@@ -106,36 +107,30 @@ function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
   ];
 }
 
-/** Commands and outgoing calls share a line if they have the same parent, name, result and place, and nothing is below them. */
-function withRepeatsJoined(trace: Trace, parts: readonly FlowPart[]): readonly (readonly FlowPart[])[] {
-  const positions = new Map<FlowPart | null, number>(parts.map((part, at) => [part, at]));
-  return groupRepeats(parts, (part, at) => {
-    const { item, parent, basis } = part;
-    const isPlainCall = item.kind === 'span' && parts[at + 1]?.parent !== part && isCommandOrCall(trace, item.index);
-    if (!isPlainCall) return String(at);
-    const { lane, detail } = trace.spans;
-    return JSON.stringify([
-      positions.get(parent),
-      lane[item.index],
-      resultOf(trace, item.index),
-      detail[item.index],
-      basis,
-      placeOfActivity(trace, item.index),
-    ]);
-  });
-}
-
 function cellsOfGroup(trace: Trace, group: readonly FlowPart[], style: TextStyle, contains: (line: string) => boolean): Cells {
   const first = group[0]!;
   if (first.item.kind === 'send') return sendCells(trace, sendsOf(trace)[first.item.index]!, first.basis, style);
-  const cells = activityCells(trace, first, style, contains);
-  if (group.length === 1) return cells;
+  if (group.length === 1) return activityCells(trace, first, style, contains);
 
-  const [, where, result, , remarks] = cells;
   const spans = group.map(({ item }) => item.index);
+  const [, where, result, , remarks] = activityCells(
+    trace,
+    group.find(({ item }) => hasExactPlace(trace, item.index)) ?? first,
+    style,
+    contains,
+  );
+  const places = new Set(
+    spans.filter((span) => hasExactPlace(trace, span)).map((span) => formatLocation(placeOfActivity(trace, span), style)),
+  );
   const time = timeOfRepeats(trace, spans);
   const title = titleOfRepeats(spans.length, nameOfRepeats(trace, first.item.index));
-  return [title, where, result, formatDuration(time.ns), joinRemarks([describeRepeats(time), remarks])];
+  return [
+    title,
+    where,
+    result,
+    formatDuration(time.ns),
+    joinRemarks([describeRepeats(time), remarks, places.size > 1 ? 'and other lines' : '']),
+  ];
 }
 
 function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains: (line: string) => boolean): Cells {

@@ -1,4 +1,4 @@
-// Masks the input that Node.js, V8 or a database has quoted in the message of an error.
+// Masks the input that Node.js, V8, GraphQL or a database has quoted in the message of an error.
 //
 // The *author* of a message decides what its quotes mean. In a message of the platform or of a database, a quote is input unless it is a
 // word of the program's source. The program's own messages keep their quotes, and lose only the input that they repeat from such a message:
@@ -95,7 +95,7 @@ function maskOwnInput(message: ErrorMessage, words: SourceText): string {
 
 /** These are masked in every message, because frameworks copy them into errors of their own, out of sight of the tracer. */
 function maskKnownPhrases(text: string): string {
-  const withoutRow = text.replace(patterns.rowValues, mask).replace(patterns.receivedArgument, mask);
+  const withoutRow = text.replace(patterns.rowValues, mask).replace(patterns.receivedArgument, mask).replace(patterns.resolvedValue, mask);
   if (!withoutRow.includes(' is not valid JSON')) return withoutRow;
   return withoutRow.replace(patterns.jsonText, mask).replace(patterns.jsonLetter, mask);
 }

@@ -151,7 +151,7 @@ export function summaryRows(trace: Trace, span: SpanIndex): readonly ChosenRow[]
   return lines.map((note, at) => ({ kind: 'heading', label: '', note, startsBlock: at === 0 }));
 }
 
-function resultInFlow(trace: Trace, span: SpanIndex): NonNullable<Row['result']> {
+export function resultInFlow(trace: Trace, span: SpanIndex): NonNullable<Row['result']> {
   return { text: resultOf(trace, span), isFailure: isFailedActivity(trace, span) && !isScriptMiss(trace, span), isRefusal: false };
 }
 

@@ -28,7 +28,7 @@ import { streamCaption } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
 import { timeOf } from '../locate.ts';
 import { durationText } from '../table/cells.ts';
-import { inFlow, levelInFlow, sendRow } from './flowRows.ts';
+import { inFlow, levelInFlow, resultInFlow, sendRow } from './flowRows.ts';
 import type { SendRow } from './rowParts.ts';
 import { type ItemRow, itemRow, threadOfItem, withBasis } from './rowParts.ts';
 
@@ -181,7 +181,7 @@ function sharedRow(index: TraceIndex, nodes: readonly Work[], depth: number): It
   return {
     ...itemRow(index, longest.item, depth, withBasis(first, formatDuration(time.ns))),
     label: titleOfRepeats(spans.length, nameOfRepeats(trace, spans[0])),
-    ...(commandOfSpan(trace).has(spans[0]) && { where: whereOf(trace, spans[0]) }),
+    ...(commandOfSpan(trace).has(spans[0]) && { where: whereOf(trace, spans[0]), result: resultInFlow(trace, spans[0]) }),
     caption: { text: captionOfRepeats(trace, spans, time), bar: { fromNs: time.fromNs, toNs: time.toNs } },
     sharedBy,
   };

@@ -106,3 +106,13 @@ it('masks the number of a card, but no other long number', () => {
 it('masks mail addresses in any message, but no version', () => {
   expect(maskMessage("no account for 'ada@example.com' in lodash@4.17.21")).toBe("no account for '***' in lodash@4.17.21");
 });
+
+it.each([
+  ['Enum "Role" cannot represent value: "ada"', 'Enum "Role" cannot represent value: ***'],
+  ['Int cannot represent non 32-bit signed integer value: 4915112345', 'Int cannot represent non 32-bit signed integer value: ***'],
+  ['Expected value of type "User" but got: { name: "ada" }.', 'Expected value of type "User" but got: ***'],
+  ['Unexpected error value: "ada"', 'Unexpected error value: ***'],
+  ['Expected `Day.serialize("ada")` to return non-nullable value, returned: null', 'Expected `Day.serialize(***'],
+])('masks the value that GraphQL quotes in %j', (text, masked) => {
+  expect(maskErrorMessage({ text, author: 'program' })).toBe(masked);
+});

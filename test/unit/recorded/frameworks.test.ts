@@ -8,6 +8,7 @@ import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { flowTree } from '../../../src/cli/flows/flowText.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { describeUnowned } from '../../../src/report/commandOwners.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { layoutActivities } from '../../../src/viewmodel/activities/activityLanes.ts';
 import { startFakeRedis } from '../../support/fakeRedis.ts';
@@ -91,7 +92,7 @@ it('equal commands share a row of the request, also with others between them', a
       .map(({ label, caption }) => [label, caption.text.startsWith('one after another')]);
   expect(commandsOf('GET /cart')).toEqual([
     ['12 × GET', true],
-    ['3 × SET', true],
+    ['3 × SET', false],
   ]);
   expect(commandsOf('GET /together')).toEqual([['12 × GET', false]]);
 });
@@ -99,7 +100,15 @@ it('equal commands share a row of the request, also with others between them', a
 it('equal commands share a line of a flow in the terminal', async () => {
   const trace = await traceOfServer();
   const lines = flowsOf(trace).flatMap((span) => flowTree(trace, span, { colors: noColors, width: 120, showPath: String }));
-  expect(lines.filter((line) => line.includes(' SET '))).toEqual([expect.stringMatching(/└ 3 × SET +Redis +\S+ \S+ +one after another/)]);
+  expect(lines.filter((line) => line.includes(' SET '))).toEqual([expect.stringMatching(/└ 3 × SET +Redis /)]);
+});
+
+it('a request says that commands can be missing once the tracer has begun to sample them', async () => {
+  const whole = await traceOfServer();
+  const [first, last] = ['GET /cart', 'GET /search'].map((route) => rowsOf(whole).find(({ label }) => label === route).item.index);
+  const omission = { kind: 'commandsOmitted', task: 0, source: 0, timeNs: whole.spans.startNs.at(last) };
+  const sampled = { ...whole, observations: [...whole.observations, omission] };
+  expect([describeUnowned(sampled, first), describeUnowned(sampled, last)]).toEqual(['', expect.stringContaining('only samples')]);
 });
 
 it('a series of commands in a package is information, but not if they overlap or poll', async () => {

@@ -9,11 +9,15 @@ const slack = 2;
 export function watchEndOfRequests(): (state: ViewState, maxScrollTop: number) => boolean {
   /** Null unless the last frame has shown the lanes of requests. */
   let last: { readonly maxScrollTop: number; readonly toggled: readonly number[] } | null = null;
+  /** The position at which the user has unfolded a lane. Its rows arrive in a later frame. */
+  let unfoldedAt: number | null = null;
   return ({ swimLanes, scrollTop, selection, rowOptions: { toggled } }, maxScrollTop) => {
     const before = last;
     last = swimLanes?.activities?.kind === 'served' ? { maxScrollTop, toggled } : null;
-    if (last === null || selection !== null) return false;
+    if (before !== null && before.toggled !== toggled) unfoldedAt = scrollTop;
+    if (unfoldedAt !== scrollTop) unfoldedAt = null;
+    if (last === null || selection !== null || unfoldedAt !== null) return false;
     if (before === null) return scrollTop === 0;
-    return before.toggled === toggled && scrollTop >= Math.min(before.maxScrollTop, maxScrollTop) - slack;
+    return scrollTop >= Math.min(before.maxScrollTop, maxScrollTop) - slack;
   };
 }

@@ -139,7 +139,9 @@ function refuseDocument(operations: Operations, error: unknown, code: string): v
 }
 
 function describe(operations: Operations, { operation, fragments }: Execution): OperationStart {
-  const name = operations.clientName(operation.name?.value) ?? operations.serverName(firstFieldOf(operation, fragments, 0));
+  const fields = operation.selectionSet?.selections.filter(({ name }) => name?.value !== '__typename') ?? [];
+  const others = fields.length > 1 ? ' and others' : '';
+  const name = operations.clientName(operation.name?.value) ?? operations.serverName(firstFieldOf(operation, fragments, 0)) + others;
   return { name: `${operation.operation} ${name}`.trimEnd(), isRequested: operation.operation !== 'subscription' };
 }
 
