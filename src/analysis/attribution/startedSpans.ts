@@ -3,7 +3,7 @@
 import { functionCodes, spanCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
-import { type Command, isSynchronous } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous, type UserCall } from '../../model/trace/commands.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -30,6 +30,8 @@ export interface StartedSpan {
   /** Set if it has no owner because the evidence disagrees or does not suffice. The owner of its task is then no substitute. */
   readonly isDoubted?: true;
 }
+
+type UserPart = 'made it' | 'waits above' | 'none';
 
 const outgoingOf = spansByThread('outgoing');
 
@@ -63,7 +65,7 @@ function startOfCall(trace: Trace, span: SpanIndex): StartedSpan {
   const atNs = trace.spans.startNs.at(span);
   const start = startedBy(trace, span, trace.spans.task[span], 'recorded');
   if (!canCheck(trace, start, atNs)) return start;
-  return check(trace, start, atNs, isCallOfUser(trace, span));
+  return check(trace, start, atNs, isCallOfUser(trace, span) ? 'made it' : 'none');
 }
 
 function startOfCommand(trace: Trace, command: Command): StartedSpan {
@@ -72,7 +74,7 @@ function startOfCommand(trace: Trace, command: Command): StartedSpan {
   const call = callsOf(trace).byCommand.get(command);
   if (call !== undefined) {
     const start = startedBy(trace, span, call.task, call.basis);
-    return asker !== null && canCheck(trace, start, sentNs) ? check(trace, start, asker.atNs, call.wait >= 0 || isOwnCall(command)) : start;
+    return asker !== null && canCheck(trace, start, sentNs) ? check(trace, start, asker.atNs, partOfUser(trace, command, call)) : start;
   }
   if (asker === null || isWatched(trace, span)) return startByWriter(trace, command);
 
@@ -82,12 +84,14 @@ function startOfCommand(trace: Trace, command: Command): StartedSpan {
   const needsCheck = canCheck(trace, start, sentNs);
   const isWriter = isKnown && recordedOwnerAt(trace, writtenIn, sentNs) === owner!.span;
   if (!isWriter && (isKnown || needsCheck) && mayBeRelease(trace, command)) return doubted(start);
-  return needsCheck ? check(trace, start, asker.atNs, false) : start;
+  return needsCheck ? check(trace, start, asker.atNs, 'none') : start;
 }
 
-/** Whether the user's code has created the promise itself, or by a synchronous call of a library. */
-function isOwnCall({ asker, answered }: Command): boolean {
-  return asker?.task === answered?.task;
+/** The user's code has made a command if it has created its promise, also by a call of a library. A function can also just wait above it. */
+function partOfUser(trace: Trace, { span, asker, answered }: Command, call: UserCall): UserPart {
+  if (asker?.task === answered?.task) return 'made it';
+  if (call.wait < 0) return 'none';
+  return isCallOfUser(trace, span) ? 'made it' : 'waits above';
 }
 
 /** Without a promise, only the context of the write is known. A pool also writes the commands of other requests there. */
@@ -108,8 +112,8 @@ function canCheck(trace: Trace, { span, owner }: StartedSpan, atNs: Nanoseconds)
   return hasRivals && !isWatched(trace, span);
 }
 
-/** `isOfUser`: whether a call of the user has made it. It then follows that call, unless the response has reached another request. */
-function check(trace: Trace, start: StartedSpan, askedNs: Nanoseconds, isOfUser: boolean): StartedSpan {
+/** What the user's code has made follows that code, unless the response has reached another request. */
+function check(trace: Trace, start: StartedSpan, askedNs: Nanoseconds, user: UserPart): StartedSpan {
   const { span, owner } = start;
   const context = owner?.basis === 'recorded' ? owner.span : (linksOf(trace).context[askingSlice(trace, span)] ?? -1);
   const batch = batchesOf(trace).get(span)?.requests;
@@ -120,12 +124,15 @@ function check(trace: Trace, start: StartedSpan, askedNs: Nanoseconds, isOfUser:
   }
   if (context < 0) {
     // The callback of a socket is presumed to work for the request that has opened it, but a pool lends it to others.
-    const isOnlyPresumed = !isOfUser && ownerOf(trace, start.task) !== null;
+    const isOnlyPresumed = user === 'none' && ownerOf(trace, start.task) !== null;
     return isOnlyPresumed || isContested(trace, span, owner?.span ?? -1) ? doubted(start) : start;
   }
-  if (isOfUser && !isContested(trace, span, context)) return start;
+  const followsUser = user !== 'none' && !isContested(trace, span, context);
+  if (followsUser && user === 'made it') return start;
 
   const verdict = judgeContext(trace, span, context, askedNs);
+  // A queue that the waiting function has started can run the jobs of other requests below it.
+  if (followsUser && verdict !== 'unproven') return start;
   if (verdict === 'awaited') return start;
   if (verdict !== 'likely') return doubted(start);
   return { ...start, owner: { span: context, basis: 'presumed' } };

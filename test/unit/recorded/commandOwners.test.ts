@@ -118,6 +118,27 @@ describe('the owner of what a package sends', () => {
     expect(verdictsOf(trace, kind)).toEqual(Array(doubtful[kind]).fill('unknown'));
   });
 
+  it('is not the request whose function has started a shared queue, and waits above it', async () => {
+    const framework = `const { createServer } = require('node:http');
+const handle = require('../../handler.cjs');
+exports.serve = (pool, count) => {
+  const [jobs, finished] = [[], []];
+  const work = (job = jobs.shift()) => job && pool.send(job.name, 'key').then(() => finished.push(job) && void work());
+  const commit = (all) => pool.send('DBSIZE').then(() => all.map(({ resolve }) => resolve()));
+  setInterval(() => finished.length === count && commit(finished.splice(0)), 1).unref();
+  const start = () => void setTimeout(() => (jobs.length === count ? work() : start()), 1);
+  const ask = (name) => new Promise((resolve) => jobs.push({ name, resolve }) === 1 && start());
+  return createServer((request, response) => handle(ask, request, response));
+};`;
+    const handler = `module.exports = async (ask, request, response) => {
+  await ask(request.url.split('/')[2].toUpperCase());
+  response.end();
+};`;
+    const files = { ...projectWith('app.cjs', 'client'), 'node_modules/framework/index.js': framework, 'handler.cjs': handler };
+    const trace = await traceOfRun({ files, args: ['--level=full', 'app.cjs', 'bus'], thresholds: anySpeed, prepare });
+    expect(verdictsOf(trace, 'bus').slice(0, 4)).toEqual(Array(4).fill('unknown'));
+  });
+
   it('is the job, and not the code that has started its worker', async () => {
     const files = {
       ...projectWith('jobs.cjs', 'client'),
