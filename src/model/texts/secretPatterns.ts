@@ -153,7 +153,7 @@ const written: Record<PatternName, RegExp> = {
     /(?<=\bReceived type \w{1,10} \()(?:[\s\S]*(?=\))|[\s\S]*)|(?<=(?:\bmust be [^\n]{0,300}|\bis invalid|\bis out of range)\. Received )(?!type |undefined|null|NaN|an instance of|function |-?\d{1,3}\b(?!_))[\s\S]+/,
   /** What a resolver has returned or thrown, if GraphQL can't use it. */
   resolvedValue:
-    /(?<=\bcannot represent [\w -]{0,40}value: |\bExpected value of type "\w{1,200}" but got: |\bUnexpected error value: |\bExpected `\w{1,200}\.(?:serialize|coerceOutputValue)\(|\bat runtime for field "[\w.]{1,400}" with value |\bmust return Async Iterable\. Received: )[\s\S]+/,
+    /(?<=\bcannot represent [\w -]{0,40}value: |\bExpected value of type "\w{1,200}" but got: |\bUnexpected error value: |" was resolved to a type |\bExpected `\w{1,200}\.(?:serialize|coerceOutputValue)\(|\bat runtime for field "[\w.]{1,400}" with value |\bmust return Async Iterable\. Received: )[\s\S]+/,
   /** The text that `JSON.parse` has refused, and the letter or digit at which it has stopped. */
   jsonText:
     /(?<=^[^"]{0,300}"|token '"', (?:\.\.\.)?")(?<!token '")(?!(?:undefined|\[object Object\])" is not)[\s\S]+(?="(?:\.\.\.)? is not valid JSON)/,

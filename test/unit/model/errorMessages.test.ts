@@ -111,6 +111,7 @@ it.each([
   ['Enum "Role" cannot represent value: "ada"', 'Enum "Role" cannot represent value: ***'],
   ['Int cannot represent non 32-bit signed integer value: 4915112345', 'Int cannot represent non 32-bit signed integer value: ***'],
   ['Expected value of type "User" but got: { name: "ada" }.', 'Expected value of type "User" but got: ***'],
+  ['Abstract type "Pet" was resolved to a type "ada" that does not exist.', 'Abstract type "Pet" was resolved to a type ***'],
   ['Unexpected error value: "ada"', 'Unexpected error value: ***'],
   ['Expected `Day.serialize("ada")` to return non-nullable value, returned: null', 'Expected `Day.serialize(***'],
 ])('masks the value that GraphQL quotes in %j', (text, masked) => {

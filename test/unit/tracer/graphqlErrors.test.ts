@@ -20,6 +20,8 @@ it.each([
   ['a status for the response', [errorWith({ extensions: { http: { status: 401 } } })], 'refuse'],
   ['the status of another server', [errorWith({ status: 404, request: {} })], 'fail'],
   ['an unknown code', [errorWith({ extensions: { code: 'DATABASE_DOWN' } })], 'fail'],
+  ['a wrong argument', [errorWith({ nodes: [{ kind: 'NullValue' }] })], 'refuse'],
+  ['a result of the wrong type', [errorWith({ nodes: [{ kind: 'Field' }] })], 'fail'],
   ['a crash after bad input', [badInput, new TypeError('crash')], 'fail'],
 ])('an operation with %s ends as it should', (_name, errors, ending) => {
   const operation = { fail: vi.fn(), refuse: vi.fn(), succeed: vi.fn(), withhold: vi.fn() };

@@ -25,8 +25,9 @@ function clientCodeOf(error: unknown): string | undefined {
   if (typeof code === 'string' && clientCode.test(code)) return code;
   const status = statusOf(error);
   if (typeof status === 'number' && status >= 400 && status < 500) return String(status);
-  // The executor itself objects to a part of the document, such as an argument.
-  const isAboutDocument = dataProperty(error, 'nodes') !== undefined && dataProperty(error, 'path') === undefined;
+  // The executor itself objects to a part of the document, such as an argument. At a field, it objects to the resolver's result.
+  const node = dataProperty(dataProperty(error, 'nodes'), '0');
+  const isAboutDocument = node !== undefined && dataProperty(node, 'kind') !== 'Field' && dataProperty(error, 'path') === undefined;
   return isAboutDocument ? 'BAD_USER_INPUT' : undefined;
 }
 
