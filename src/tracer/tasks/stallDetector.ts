@@ -93,10 +93,13 @@ export class StallDetector {
     });
   }
 
-  /** Starts a turn after a time in which the turns were not reported. */
+  /** Starts a turn after a time in which the turns were not reported. The listener is left out, because its records would extend the run. */
   restart(time: number): void {
+    const { listener } = this;
+    this.listener = undefined;
     this.start = 0;
     this.startTurn(time, time);
+    this.listener = listener;
   }
 
   /** Also notifies the listener. @returns false if the last reading is recent enough */
