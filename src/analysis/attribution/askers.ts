@@ -1,4 +1,4 @@
-// Decides whether the async context in which a command or an outgoing call was asked for is that of its request.
+// Decides whether a command or an outgoing call belongs to the request whose async context created it.
 //
 // A queue runs the job of one request in the context of another. So the context counts only with a reason:
 //
@@ -70,7 +70,7 @@ export function judgeContext(trace: Trace, span: SpanIndex, context: SpanIndex, 
 }
 
 /**
- * Whether the promise that a response has settled may be that of a lock or a connection, which the callback of the command has released.
+ * Whether a response may have settled the promise of a lock or a connection, because the callback of the command released it.
  * A command is written in the context of its promise, or else by the code that has freed its connection or flushes a buffer.
  */
 export function mayBeRelease(trace: Trace, command: Command): boolean {

@@ -24,7 +24,7 @@ export interface PackageSender {
   readonly location: SourceLocation;
 }
 
-/** Null if its stack was not read, or is that of other work. */
+/** Null if the stack of the command was not read, or belongs to other work. */
 export function packageSenderOf(trace: Trace, command: Command): PackageSender | null {
   if (command.stack === undefined || !isOwnStack(trace, command)) return null;
   const varietyOf = (source: SourceIndex): number => sitesByPackage(trace).get(packageOf(trace, source))?.size ?? 0;

@@ -15,7 +15,7 @@ import { isHandedOver, ledBy, linksOf, sliceAt } from './sliceLinks.ts';
 export interface Handovers {
   /** The slices that a handover has resumed, in their order. */
   readonly resumed: readonly SliceIndex[];
-  /** Those of them that have got a connection: they write the next command on it. */
+  /** The resumed slices that received a connection, and write the next command on it. */
   readonly grants: ReadonlySet<SliceIndex>;
   /** The commands whose response has resumed the code that writes the next command on their connection. */
   readonly continued: ReadonlySet<SpanIndex>;
