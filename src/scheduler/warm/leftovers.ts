@@ -33,6 +33,7 @@ export class Leftovers {
   readonly modules: ProgramModules;
   readonly #onObstacle: (obstacle: Obstacle) => void;
   readonly #listDescriptors: () => string;
+  readonly #crypto: object;
   readonly #listeners: ReadonlyMap<string | symbol, readonly unknown[]>;
   /** The built-in modules that the program has got. */
   readonly #builtIns = new Map<string, object>();
@@ -47,6 +48,7 @@ export class Leftovers {
     const files = internals.binding('fs');
     const readFolder = (files.readdir as (path: string, encoding: string, withTypes: boolean) => string[]).bind(files);
     this.#listDescriptors = () => readFolder('/dev/fd', 'utf8', false).join();
+    this.#crypto = internals.binding('crypto');
     this.#listeners = new Map(process.eventNames().map((name) => [name, process.rawListeners(name)]));
     this.modules = new ProgramModules(internals, (name, exports) => {
       if (!resettableModules.has(name)) return this.#noteObstacle(['feature', `node:${name}`]);
@@ -121,12 +123,17 @@ export class Leftovers {
     return undefined;
   }
 
-  /** In Node.js 22, loading `fetch` starts to compile its parser. Only a connection needs that, which is an obstacle. */
+  /**
+   * Loading `fetch` prepares for connections, which are an obstacle anyway. In Node.js 22, it starts to compile its parser. Later versions
+   * start a thread that reads certificates ahead of their first use, and whose open files would look like those of the program.
+   */
   #loadLazyGlobals(): void {
     const webAssembly = Reflect.get(globalThis, 'WebAssembly') as { Module: new (bytes: unknown) => object };
     const postpone = (bytes: unknown): Promise<object> =>
       new Promise((resolve) => this.#postponed.push(() => resolve(new webAssembly.Module(bytes))));
-    whileReplaced(webAssembly ?? {}, 'compile', postpone, () => Object.getOwnPropertyDescriptors(globalThis));
+    const skip = (): void => {};
+    const load = (): unknown => whileReplaced(webAssembly ?? {}, 'compile', postpone, () => Object.getOwnPropertyDescriptors(globalThis));
+    whileReplaced(this.#crypto, 'startLoadingCertificatesOffThread', skip, load);
   }
 
   #noteObstacle(obstacle: Obstacle): void {

@@ -71,7 +71,7 @@ export const tracerParts = {
 export const schedulerBindings = {
   async_wrap: 'async_hook_fields async_id_fields constants.kStackLength constants.kTriggerAsyncId setCallbackTrampoline()',
   cares_wrap: `getaddrinfo() getnameinfo() ${inPrototype('ChannelWrap', 'queryA() queryAaaa() getServers()')}` as string,
-  crypto: 'RandomBytesJob() randomFillSync?()',
+  crypto: 'RandomBytesJob() randomFillSync?() startLoadingCertificatesOffThread?()',
   errors: 'setPrepareStackTraceCallback()',
   fs: `open() openFileHandle() close() read() access() stat() lstat() fstat() readdir() readlink() realpath() readFileUtf8() writeFileUtf8()
     writeBuffer() writeBuffers() writeString() ftruncate() copyFile() fsync() fdatasync() chmod() chown() utimes() fchmod() fchown()
