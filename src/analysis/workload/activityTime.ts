@@ -122,6 +122,18 @@ export function tasksThatRanFor(trace: Trace, span: SpanIndex): readonly TaskInd
   return [...tasks].filter((task) => trace.tasks.settledNs.at(task) <= trace.spans.endNs.at(span));
 }
 
+/** The rows of the stretches in which code without a source, such as a framework's, ran for an activity in its own thread and time. */
+export function packageStretchesOf(trace: Trace, span: SpanIndex): Uint32Array {
+  const { slice, fromNs, toNs } = stretchesOf(trace);
+  const { spans, slices, tasks } = trace;
+  const endNs = endOfActivity(trace, span);
+  return stretchesOfActivity(trace, span).filter((row) => {
+    const task = slices.task[slice[row]];
+    const isInLife = toNs[row] > spans.startNs.at(span) && fromNs[row] < endNs;
+    return isInLife && tasks.source[task] === 0 && tasks.thread[task] === spans.thread[span];
+  });
+}
+
 /** By span: the rows of its stretches. */
 const stretchesBySpan = oncePerTrace((trace) => {
   const { count, slice, fromNs, toNs } = stretchesOf(trace);

@@ -145,6 +145,8 @@ export interface OwnRows {
 export interface LaneCalls {
   readonly tasks: readonly TaskIndex[];
   readonly fromNs: Nanoseconds;
+  /** The lane also shows the code of packages that ran for this activity. */
+  readonly activity?: SpanIndex;
 }
 
 export interface SwimLanes {

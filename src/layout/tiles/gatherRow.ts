@@ -1,10 +1,14 @@
 // Collects the slices and waits of one row of a tile.
 
 import { readyFrom } from '../../analysis/account/readiness.ts';
+import { endOfActivity } from '../../analysis/activities/endOfActivity.ts';
+import { packageStretchesOf } from '../../analysis/workload/activityTime.ts';
+import { stretchesOf } from '../../analysis/workload/stretches.ts';
 import { functionCodes, timerCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { TaskIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { slicesOf, waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { TaskIntervals } from '../calls/taskGroup.ts';
 import { trackKinds } from '../calls/taskGroup.ts';
@@ -53,6 +57,7 @@ export function gatherRow(target: RowTarget): void {
       const kind = index.trace.tasks.kind[task];
       if (target.calls === undefined || functionCodes.has(kind) || timerCodes.has(kind)) gatherWaits(target, waits);
     }
+    if (target.calls?.activity !== undefined) gatherPackageCode(target, target.calls.activity);
     return;
   }
   const group = index.groups.get(lane);
@@ -74,6 +79,15 @@ function gatherSlices(target: RowTarget, track: Track): void {
     merged(from, to, weight, longest, count) {
       strips.add(row, hue, from, to, weight / (to - from || 1), longest, count);
     },
+  });
+}
+
+/** As strips, because a callback of a package can have run for several activities, so that only a part of its slice belongs here. */
+function gatherPackageCode({ index, row, window, strips, hue }: RowTarget, span: SpanIndex): void {
+  const { slice } = stretchesOf(index.trace);
+  walkTrack(trackOfPackageCode(index, span), window.fromNs, window.toNs, window.stepNs, {
+    single: (stretch, from, to) => strips.add(row, hue, from, to, 1, slice[stretch], 1),
+    merged: (from, to, weight, longest, count) => strips.add(row, hue, from, to, weight / (to - from || 1), slice[longest], count),
   });
 }
 
@@ -115,6 +129,19 @@ function tracksOfTask(source: TaskIntervals, task: TaskIndex): Tracks {
     task,
     () => ({ slices: build(slicesOf(source.trace, task), source.slices), waits: build(waitsOf(source.trace, task), source.waits) }),
   );
+}
+
+const knownPackageCode = new WeakMap<Trace, Map<SpanIndex, Track>>();
+
+/** Its items are rows of stretches. */
+function trackOfPackageCode({ trace }: TraceIndex, span: SpanIndex): Track {
+  const ofTrace = entryOf(knownPackageCode, trace, () => new Map<SpanIndex, Track>());
+  return entryOf(ofTrace, span, () => {
+    const { fromNs, toNs } = stretchesOf(trace);
+    const start = { at: (row: number): Nanoseconds => Math.max(fromNs[row], trace.spans.startNs.at(span)) };
+    const end = { at: (row: number): Nanoseconds => toNs[row] };
+    return build(packageStretchesOf(trace, span), { start, end, weightFrom: start, openEnd: endOfActivity(trace, span) });
+  });
 }
 
 function build(items: Iterable<number>, intervals: Intervals): Track {

@@ -98,7 +98,7 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
   const isSynchronousTest = work?.length === 0 && spans.kind[span] === spanCode.test;
   const drawn = isSynchronousTest
     ? { tasks: tasksThatRanFor(trace, span).slice(0, maxOuterCalls), fromNs: spans.startNs.at(span) }
-    : { tasks, fromNs: 0 };
+    : { tasks, fromNs: 0, ...(work !== null && { activity: span }) };
   const own: ItemRow = {
     kind: 'item',
     item,

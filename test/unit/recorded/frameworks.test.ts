@@ -7,6 +7,7 @@ import { longestPipelineOf } from '../../../src/analysis/workload/pipelines.ts';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { flowTree } from '../../../src/cli/flows/flowText.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
+import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { describeUnowned } from '../../../src/report/commandOwners.ts';
 import { translateText } from '../../../src/text/translate.ts';
@@ -83,6 +84,19 @@ const traceOfServer = (...options: string[]) =>
 function rowsOf(trace, toggled = []) {
   return layoutActivities(new TraceIndex(trace), { numbering: '', isPartial: false, damage: null }, { ...newViewOptions, toggled }).rows;
 }
+
+it('the bar of a request shows where a package has computed for it', async () => {
+  const index = new TraceIndex(await traceOfServer());
+  const layout = layoutActivities(index, { numbering: '', isPartial: false, damage: null }, newViewOptions);
+  const runningShareOf = (route: string) => {
+    const row = layout.rows.findIndex(({ label }) => label === route);
+    const { fromNs, toNs } = layout.rows[row].caption.bar;
+    const { strips } = layoutTile(index, layout, { firstRow: row, endRow: row + 1, fromNs, toNs, nsPerPixel: (toNs - fromNs) / 1000 });
+    return strips.busy.reduce((sum, busy, at) => sum + (busy / 255) * (strips.to[at] - strips.from[at]), 0) / (toNs - fromNs);
+  };
+  expect(runningShareOf('GET /render')).toBeGreaterThan(0.8);
+  expect(runningShareOf('GET /poll')).toBeLessThan(0.1);
+});
 
 it('equal commands share a row of the request, also with others between them', async () => {
   const trace = await traceOfServer();
