@@ -65,7 +65,8 @@ function readProgram(ruleName, kind) {
     .replaceAll(/^( *)(.*?) *\/\/ finds: [a-z-]+: (.*)$/gm, '$1$2\n$1// ↑ $3')
     .replaceAll(/^ *console\.log\('stop me'\);\n/gm, '')
     .replaceAll(/'\.\.\/\.\.\/locks\/locks\.ts';/g, "'./locks.ts'; // stands for a library of locks")
-    .replaceAll(/'\.\.\/\.\.\/locks\/services\.ts';/g, "'./services.ts'; // stands for your client");
+    .replaceAll(/'\.\.\/\.\.\/locks\/services\.ts';/g, "'./services.ts'; // stands for your client")
+    .replaceAll(/'\.\.\/\.\.\/locks\/jobs\.ts';/g, "'./jobs.ts'; // stands for your queue and a remote API");
 }
 
 /** Splits a program into its comments and imports at the top, and its other top-level statements, each with its line breaks. */

@@ -1,5 +1,6 @@
 // The scheduler's preload: guards a thread, and takes over its event loop when user code starts, unless the run is unscheduled.
 
+import { startInjecting } from './retries/startInjecting.ts';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
@@ -117,6 +118,7 @@ function prepareThread(watched: WatchedThread, user: UserCode): void {
   if (isInTool) watchTool(internals, { ...inheritance, folder, folders, guard, isTestRunner: runsTests(project) }, () => user.isStarted);
   if (isInTool && contract.keepsRunner) keepRunner(folder);
   if (contract.mode === 'duplicate') startDuplicating(internals);
+  if (contract.retries !== undefined) startInjecting(watched, contract.retries);
 
   const thread: Thread | undefined = isScheduled ? { ...watched, parent, clocks: new Clocks(internals) } : undefined;
   const start = (entry: string): void => {

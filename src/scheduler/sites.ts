@@ -114,6 +114,11 @@ export class Sites {
     return frame && this.#lineOf(frame);
   }
 
+  /** As {@link findUserLine}, for the whole stack and the functions that await the running one. */
+  findUserLines(): readonly string[] {
+    return this.#captureFrames().flatMap((frame) => (this.#scriptOf(frame)?.kind === 'user' ? [this.#lineOf(frame)] : []));
+  }
+
   /** The line of the user that has called the running function of Node.js or of the scheduler itself; null if a package has. */
   findDirectUserCode(): SourceLocation | null {
     const { api, call, userCode } = this.#findCaller();

@@ -6,6 +6,9 @@
 import { type EditorWording, translatable } from './translate.ts';
 
 export const editorWording: EditorWording = {
+  'To learn whether a repetition does harm, run explore --retry with your tests.': translatable(
+    'To learn whether a repetition does harm, run your tests and choose Find a Failure.',
+  ),
   'If the nodes are objects in one thread, --instances auto finds them. It runs the program twice.': translatable(
     'If the nodes are objects in one thread, Record More… can find them. That runs the program twice.',
   ),

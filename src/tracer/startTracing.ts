@@ -1,5 +1,6 @@
 // Starts tracing a thread.
 
+import { idempotencyKeys } from './features/messages/idempotencyKeys.ts';
 import { syncBuiltinESMExports } from 'node:module';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
 import { fail, guarded } from './base/guard.ts';
@@ -148,6 +149,7 @@ const features: readonly Feature[] = [
   // It publishes the channel to the parent when it starts.
   channelSource,
   httpMessages,
+  idempotencyKeys,
   http2Messages,
   // The errors of a request precede the record of its end.
   returnedRejections,

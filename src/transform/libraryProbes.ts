@@ -6,6 +6,8 @@
 //
 // So no function is replaced, no frame is added, and no promise gets a further reaction. The values are in a function, which the tracer
 // calls under its guard: a variable that another version lacks can't throw into the program.
+//
+// Only `explore --retry` replaces a callee: `run(a, b)` becomes `Q.repeatable(q,void 0,run)(a, b)`.
 
 import { runtimeGlobal } from '../model/contract/launch.ts';
 import { applyEdits } from '../model/source/edits.ts';
@@ -113,12 +115,14 @@ function aroundBody(wraps: readonly BodyWrap[]): Wrap {
   return { start: directive?.end ?? body.start + 1, end: body.end - 1, open: `;${open}`, close };
 }
 
-function probeCall(path: readonly Node[], { id, values }: LibraryPlace, variable: string): readonly Wrap[] {
+function probeCall(path: readonly Node[], { id, values, isRepeatable }: LibraryPlace, variable: string): readonly Wrap[] {
   const node: Fields & { readonly arguments?: readonly Fields[] } = path.at(-1)!;
   const parent = path.at(-2)!;
   const around = ({ start, end }: Node, callee: string): Wrap => ({ start, end, open: ` ${callee}`, close: ')' });
   const operands = (node.arguments ?? [node.argument!]).map((each: Fields) => (each.type === 'SpreadElement' ? each.argument! : each));
-  const ofOperands = operands.map((each, at) => around(each, `${variable}.${at === operands.length - 1 ? 'last' : 'arg'}(`));
+  const ofOperands = isRepeatable
+    ? [around(node.callee!, `${probes}.repeatable(${variable},${is(node.callee, 'MemberExpression') ? 'this' : 'void 0'},`)]
+    : operands.map((each, at) => around(each, `${variable}.${at === operands.length - 1 ? 'last' : 'arg'}(`));
   const open = (isAwaited: boolean): string =>
     `${variable}=${probes}.open(${id},()=>[${values}],${isAwaited})${operands.length === 0 ? '.start()' : ''}`;
 

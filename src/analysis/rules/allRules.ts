@@ -1,5 +1,6 @@
 // The list of all rules. A new rule is a folder beside this file, and a line here.
 
+import { repeatedJob } from './repeated-job/rule.ts';
 import type { Finding } from '../findings/finding.ts';
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
@@ -43,6 +44,7 @@ import { unhandledRejection } from './unhandled-rejection/rule.ts';
 /** The most important first. */
 export const rules: readonly Rule[] = [
   // The run failed.
+  repeatedJob,
   testFailed,
   outOfMemory,
   deadlock,

@@ -1,5 +1,10 @@
 // Collects the findings of all rules.
 
+import { hasInjections, onlyRetriesNote } from '../attempts/injections.ts';
+import { repeatedJob } from './repeated-job/rule.ts';
+import { testFailed } from './test-failed/rule.ts';
+import { uncaughtException } from './uncaught-exception/rule.ts';
+import { unhandledRejection } from './unhandled-rejection/rule.ts';
 import { siteKinds } from '../../model/facts/sites.ts';
 import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import { runOf } from '../../model/trace/runs.ts';
@@ -64,8 +69,12 @@ function* runRules(trace: Trace): Pausable<readonly Finding[]> {
   return known.get(trace)!;
 }
 
-/** Repeated requests provoke failures and waits that the program does not have. */
+/** Repeated requests and injected errors provoke failures and waits that the program does not have. */
 function rulesFor(trace: Trace): readonly Rule[] {
+  if (hasInjections(trace)) {
+    noteUnchecked(trace, onlyRetriesNote);
+    return [repeatedJob, testFailed, uncaughtException, unhandledRejection];
+  }
   if (trialsOf(trace).length === 0) return rules;
   noteUnchecked(trace, onlyRacesNote);
   return [readAwaitWrite];

@@ -8,7 +8,7 @@ import { onlyRacesNote } from '../../analysis/trials/trials.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveTrace } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
-import type { CommandRequest } from '../../host/explore/slots.ts';
+import { type GuardedRequest, reportGuardedRuns } from './guardedRuns.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
@@ -20,8 +20,7 @@ import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { Saving } from './saving.ts';
 
-export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
-  readonly out: string | undefined;
+export interface DuplicationRequest extends GuardedRequest {
   readonly onOutput: (text: string) => void;
 }
 
@@ -55,9 +54,6 @@ function judge(path: string, run: ScheduledRun | null, command: ScheduledCommand
   const recorded = readRecordedRun(path);
   const trace = replayRun(path, endOfRun(recorded, maxLoadedRecords));
   const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace));
-  const connections = command.refused.filter((each) => each.kind === 'host');
-  const refused = [...new Map(connections.map(({ host, port }) => [`${host} ${port}`, { host, port }])).values()];
-  const refusedPrograms = [...new Set(command.refused.filter((each) => each.kind !== 'host').map(({ name }) => name))];
   if (routes.length === 0 && run !== null && command.refused.length === 0) {
     const problem = `expected the command to start an HTTP server in Node.js that gets a request through a socket, which app.inject() does not use, but it ended (${run.ended}) without one`;
     const hasFailedInCopy = run.ended !== 0 && !request.isInPlace;
@@ -75,11 +71,7 @@ function judge(path: string, run: ScheduledRun | null, command: ScheduledCommand
     version: 1,
     findings: findings.filter(isRace),
     routes,
-    refused,
-    refusedPrograms,
-    servers: command.servers.all,
-    hasReset: request.reset !== undefined,
-    doubts: command.limits.doubts,
+    ...reportGuardedRuns(command, request),
     missing: missing.filter((text) => text !== onlyRacesNote),
     isCanceled: run === null,
     trace: path,

@@ -1,5 +1,6 @@
 // Runs one command under the scheduler as often as needed, each time in a copy of its folder. Long because each kind of run needs the same slots, logs and consent.
 
+import type { RetryPlan } from '../../model/schedule/retries.ts';
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
@@ -36,7 +37,7 @@ import { SeenServers } from './seenServers.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
 interface RunOptions
-  extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'mode' | 'keepsRunner'>> {
+  extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'mode' | 'retries' | 'keepsRunner'>> {
   readonly variablesIn?: readonly string[];
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
@@ -70,7 +71,7 @@ export class ScheduledCommand {
   /** Of all runs that have ended. */
   readonly limits: SeenLimits;
   readonly servers: SeenServers;
-  /** What the guard of {@link duplicate} has refused. Each thread lists its own. */
+  /** What the guard of {@link duplicate} and {@link retry} has refused. Each thread lists its own. */
   readonly refused: Refusal[] = [];
   readonly #request: CommandRequest;
   readonly #slots: Slots;
@@ -145,6 +146,11 @@ export class ScheduledCommand {
   /** Records one run in the file `trace`, in which servers get copies of their requests. That file is also written if the signal aborts. */
   duplicate(trace: string, onOutput: (text: string) => void): Promise<ScheduledRun> {
     return this.#start({ seed: 0, delays: {} }, [], { mode: 'duplicate', trace, onOutput });
+  }
+
+  /** Records one run in the file `trace`, in which jobs are disturbed as the plan says. */
+  retry(retries: RetryPlan, trace: string): Promise<ScheduledRun> {
+    return this.#start({ seed: 0, delays: {} }, [], { mode: 'retry', retries, trace, recording: () => ({ hasInjector: true }) });
   }
 
   /** A path for a trace that is deleted with the copies. */
@@ -236,6 +242,7 @@ export class ScheduledCommand {
           debuggedRoot,
           marks,
           mode,
+          retries: options.retries,
           guard: attempt.guard,
           ...watched,
         },
@@ -280,8 +287,8 @@ export class ScheduledCommand {
     const limits = readLimits(logs).filter(([, name]) => ![...this.#tracerFolders].some((own) => isBelow(name, own)));
     this.limits.add(limits);
     this.servers.addRun(logs);
-    // Duplicated requests are repeated within their only run, whose report lists what was refused.
-    if (mode === 'duplicate') this.refused.push(...readRefusals(logs));
+    // The user has agreed to these repetitions beforehand, and their reports list what was refused.
+    if (mode === 'duplicate' || mode === 'retry') this.refused.push(...readRefusals(logs));
     else await attempt.review({ logs, limits, hasFailedEarly });
   }
 

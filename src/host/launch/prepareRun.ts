@@ -32,7 +32,7 @@ export interface RecordingOptions
     ChosenFields,
     Pick<
       LaunchContract,
-      'isDebugged' | 'isDeep' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'thresholds' | 'includedPaths' | 'tracksAccesses'
+      'isDebugged' | 'isDeep' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'thresholds' | 'includedPaths' | 'tracksAccesses' | 'hasInjector'
     > {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
@@ -107,6 +107,7 @@ export function prepareRun(
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.thresholds === undefined ? {} : { thresholds: options.thresholds }),
     ...(options.isDeep && options.variablesIn && !options.isDebugged && { isDeep: true }),
+    ...(options.hasInjector && { hasInjector: true }),
     ...(options.tracksAccesses && { tracksAccesses: true }),
     ...(options.isSurvey && { isSurvey: true }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),

@@ -68,6 +68,8 @@ export interface LaunchContract extends ChosenFields {
   readonly variablesIn?: readonly string[];
   /** For `explore --all`: the values go to the scheduler instead of the trace. */
   readonly tracksAccesses?: boolean;
+  /** For `explore --retry`: the scheduler may disturb jobs. */
+  readonly hasInjector?: boolean;
   /** The key of the hashes by which messages are linked through brokers and proxies. Never to be stored. Without it, none are linked. */
   readonly linkSecret?: string;
   /** The key of the hashes of the values in commands, new in each run. Never to be stored. Without it, commands have no content. */

@@ -1,5 +1,6 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
+import type { RetryPlan } from './retries.ts';
 import type { Choice, ChoicePlan, Footprint } from './choices.ts';
 import type { GuardContract } from './consent.ts';
 import type { Obstacle } from './keptRunner.ts';
@@ -59,8 +60,12 @@ export interface SchedulerContract {
   /** Whether the program's own process may do so. */
   readonly keepsProgram?: boolean;
   readonly plan: Plan;
-  /** `duplicate`: nothing is scheduled, and servers get copies of their requests. `watch`: the program is only guarded and watched. */
-  readonly mode: 'schedule' | 'duplicate' | 'watch';
+  /**
+   * `watch`: nothing is scheduled, and the program is only guarded and watched. With `duplicate`, its servers also get copies of their
+   * requests. With `retry`, its jobs are disturbed as `retries` says.
+   */
+  readonly mode: 'schedule' | 'duplicate' | 'retry' | 'watch';
+  readonly retries?: RetryPlan | undefined;
   /** Undefined for a replay that the user has asked to run once. */
   readonly guard: GuardContract | undefined;
   /** Whether the logs have the lines of the original sources, which slows down `await`. */

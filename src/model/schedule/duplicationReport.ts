@@ -1,8 +1,7 @@
 // The result of `explore --duplicate`, apart from its findings. It is also the format of `--json`, so fields may only be added.
 
 import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
-import type { RefusedConnection } from './consent.ts';
-import type { OutsideServer } from './servers.ts';
+import type { GuardedRuns } from './guardedRuns.ts';
 
 interface Reason {
   readonly text: string;
@@ -117,16 +116,9 @@ export interface RouteVerdict {
   readonly reasonCode?: UncheckedReason;
 }
 
-export interface DuplicationReport {
+export interface DuplicationReport extends GuardedRuns {
   readonly version: 1;
   readonly routes: readonly RouteVerdict[];
-  readonly refused: readonly RefusedConnection[];
-  /** The names of the programs and addons that the guard did not let start. */
-  readonly refusedPrograms: readonly string[];
-  readonly servers: readonly OutsideServer[];
-  readonly hasReset: boolean;
-  /** What the run has done beyond the reach of its copy and its guard. */
-  readonly doubts: readonly TranslatableText[];
   /** What is missing from the trace, as in `check --json`. */
   readonly missing: readonly string[];
   /** Whether a signal or the time limit has ended the program. */

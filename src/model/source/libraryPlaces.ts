@@ -10,6 +10,8 @@ export interface LibraryPlace {
   readonly call?: string | undefined;
   /** Whether only those calls count that are the operand of an `await`. */
   readonly isAwaited?: boolean | undefined;
+  /** Whether the probe gets the callee, which must be a variable or a method of `this`, and makes the call itself. */
+  readonly isRepeatable?: boolean | undefined;
   /** The operand of a `yield`, without white space. It counts as the one argument of a call, which ends when the generator resumes. */
   readonly yields?: string | undefined;
   /** Expressions in the scope of the place, with commas between them. */

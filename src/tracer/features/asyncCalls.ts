@@ -1,5 +1,6 @@
 // Records calls, callbacks and promises: connects the probes of all features to the instrumented code, and enables the hooks.
 
+import { withInjectedErrors } from './probes/injectedErrors.ts';
 import { type FindOriginalColumn, originalColumn } from '../../model/source/columnEdits.ts';
 import { guarded } from '../base/guard.ts';
 import type { Feature, Tracer } from '../sources/feature.ts';
@@ -45,7 +46,7 @@ export const asyncCalls: Feature = {
     const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
     const H = createHandlerProbe(tracer);
     const loops = createLoopProbes(tracer);
-    const ofTasks = debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer);
+    const ofTasks = debugging?.createProbes(G) ?? withInjectedErrors(withValues(withSurvey(probes, tracer), tracer), tracer);
     const findColumn: FindOriginalColumn = (script, line, column) => originalColumn(loading?.columnEditsOf(script) ?? {}, line, column);
     installProbes(
       { ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, loops, originalColumn: findColumn, Q: libraryProbesOf(tracer) },

@@ -29,7 +29,7 @@ export function findExpiredLocks(trace: Trace): readonly ExpiredLock[] {
     const { service, peer, content } = command;
     if (service !== 'Redis' || content === undefined) continue;
     const keyOf = (hash: number): string => `${peer} ${content.database} ${hash}`;
-    if (content.count > 0 && lease.test(content.shape))
+    if (isLease(command))
       entryOf(byKey, keyOf(content.inputs[0]), () => ({ grants: [], releases: [] })).grants.push(command);
     else if (releasing.test(content.shape)) for (const hash of content.inputs) byKey.get(keyOf(hash))?.releases.push(command);
   }
@@ -43,6 +43,16 @@ export function findExpiredLocks(trace: Trace): readonly ExpiredLock[] {
       return release === undefined ? [] : { grant, nextGrant, release };
     }),
   );
+}
+
+/** Whether a command has set a key of Redis that did not exist, and that expires. */
+export function isLease({ service, content }: Command): boolean {
+  return service === 'Redis' && content !== undefined && content.count > 0 && lease.test(content.shape);
+}
+
+/** Whether a command deletes the key of a lease, or passes it to a script. */
+export function releases({ content }: Command, grant: Command): boolean {
+  return content !== undefined && releasing.test(content.shape) && content.inputs.includes(grant.content!.inputs[0]);
 }
 
 function isOfHolder(trace: Trace, release: Command, grant: Command, nextGrant: Command): boolean {

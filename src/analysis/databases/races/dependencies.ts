@@ -1,6 +1,8 @@
 // Finds why one access must come before one of another unit in any order that explains the run. These are the edges of Adya's
 // serialization graph, with one more for a write that a constraint has refused.
 
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Command } from '../../../model/trace/commands.ts';
 import { hasFailed, sentAt } from '../../attribution/commandFacts.ts';
 import { conflictOf } from '../conflicts.ts';
 import { canInsert, hasChanged, hasWritten, isWrite, type RowAccess } from '../rowAccesses.ts';
@@ -71,10 +73,14 @@ function affects(write: RowAccess, read: RowAccess): boolean {
   return write.statement.verb !== 'update' || columnsReadBy(read, write).length > 0;
 }
 
+export function isDuplicateKey(trace: Trace, command: Command): boolean {
+  return hasFailed(trace, command) && duplicateKey.test(trace.strings[trace.spans.detail[command.span]]);
+}
+
 /** By an error, or silently, as with `ON CONFLICT DO NOTHING`. */
 export function isRefused({ trace }: Units, access: RowAccess): boolean {
   const { command, statement, content } = access;
-  if (hasFailed(trace, command)) return isWrite(access) && duplicateKey.test(trace.strings[trace.spans.detail[command.span]]);
+  if (hasFailed(trace, command)) return isWrite(access) && isDuplicateKey(trace, command);
   return statement.verb === 'insert' && content.count === 0 && !statement.isConditional;
 }
 

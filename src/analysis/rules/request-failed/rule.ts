@@ -1,5 +1,6 @@
 // The rule `request-failed`: requests that got a status of 500 or above or lost their response to an error, and failed operations, jobs and handlers.
 
+import { describeRetries } from './retries.ts';
 import { activityCode, spanCode } from '../../../model/codes.ts';
 import { droppedErrorsNote } from '../../../model/kinds/errorSteps.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
@@ -25,7 +26,7 @@ export const requestFailed: Rule = {
   help: [
     'A server responded with a status of 500 or above, or closed the connection after an error. The finding has the class, code and message of the error, and is at the line that threw it. Its related locations show the causes, and the calls through which the error propagated. A status below 500 is no finding.',
     'An [operation](docs/guides/jobs-and-flows.md#operations) of GraphQL, a procedure of tRPC or a tool of the AI SDK has failed if its framework got an error, also behind the status 200. A mistake of the client, such as bad input, is no finding.',
-    'An attempt of a job, or the handler of a message, remote call, socket event or pool task, has failed if it threw or reported an error to its library. The last attempt of a job is a warning. An attempt that is retried is information.',
+    'An attempt of a job, or the handler of a message, remote call, socket event or pool task, has failed if it threw or reported an error to its library. The last attempt of a job is a warning. An attempt that is retried is information. The related locations list the writes, calls and added jobs that a later attempt has repeated, and say if the last attempt has failed on the row of an earlier one.',
     'In a request, an error counts only if your code left it to the framework, or if the code that caught it set the status. Otherwise the finding says that no error is known. It is then at the handler, and lists the commands that failed and the errors that were handled during the request. These may or may not be the cause.',
     'Errors from one line are one finding if they have the same class, code and status, and their messages differ only in ids and numbers. A line has at most five findings, and the last of them counts all rarer errors. If a request failed right after its call to another traced server had failed, the finding shows the first error, and lists the calling request as a related location.',
     'An outgoing call outside of any request or test is reported if its last attempt got such a status from a server that is not traced. A call without a response throws an error instead, which is no finding if your code handles it.',
@@ -95,6 +96,7 @@ function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<F
   const [first] = alike;
   const { error } = first;
   const later = laterFailures(alike, callers);
+  const retries = describeRetries(trace, [...alike, ...later]);
   return {
     id,
     severity: unexpected.length > 0 ? 'warning' : 'information',
@@ -107,10 +109,12 @@ function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<F
     evidence: [...alike, ...later].map(({ span }): Evidence => ({ kind: 'span', index: span })),
     message: isRest ? describeRest(trace, alike) : describeOutcome(trace, alike),
     ...(error === null ? { suggestion: howToFindError(trace, first.span) } : { errorSteps: deedsOfError(trace, error) }),
+    ...(retries !== null && { suggestion: retries.suggestion }),
     related: [
       ...(error === null ? otherFailuresOf(trace, first.span) : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
       ...describeFailedCall(first),
       ...describeCallers(trace, later),
+      ...(retries?.related ?? []),
     ],
   };
 }

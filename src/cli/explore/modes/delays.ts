@@ -24,6 +24,7 @@ Select as few tests as you can:
 Other searches (add --help for their options)
   --all          Try every order of a small program
   --duplicate    Send each request twice concurrently, to find races in a server
+  --retry        Run each kind of job twice, to find those that are unsafe
   --faults all   Break the network and the nodes of a simulated cluster
   --step         Deliver the messages of a simulated cluster by hand
 

@@ -1,13 +1,11 @@
 // `explore --duplicate`: says what it will do, runs the experiment, and prints its report.
 
 import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
-import { readIncluded } from '../../../host/options/readRecording.ts';
 import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { hasUncheckedWrites } from '../../../model/schedule/duplicationReport.ts';
 import { duplicationDetails, duplicationHeadline } from '../../../report/duplicateSearch.ts';
 import type { Paragraph } from '../../../report/reportLines.ts';
 import { unsavedLine } from '../../../report/reportLines.ts';
-import { readProgramOrCluster } from '../../arguments/readProgram.ts';
 import { findingLines } from '../../check/findingLines.ts';
 import { exitCodes } from '../../exitCodes.ts';
 import type { Installation } from '../../installation.ts';
@@ -16,11 +14,9 @@ import { linesAsMarkdown, linesAsText } from '../../output/renderLines.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import { printableJson } from '../../terminal/printable.ts';
 import { showPath, styleFor } from '../../terminal/style.ts';
-import { printNotice } from '../../terminal/warnings.ts';
 import { watchCancelation } from '../cancelation.ts';
-import { readAllowed, readConsent } from '../consentOptions.ts';
-import { readMs, readReset } from '../optionValues.ts';
-import { readsYes } from '../question.ts';
+import { announceRuns, readGuardedRequest } from '../guardedRuns.ts';
+import { readMs } from '../optionValues.ts';
 import { type DuplicationResult, runDuplicated } from '../runDuplicated.ts';
 import { commonOptions, readFailsOnDoubt } from '../searchOptions.ts';
 
@@ -57,23 +53,14 @@ export const duplicateMode: Subcommand = {
 };
 
 async function exploreDuplicates(parsed: ParsedOptions, installation: Installation): Promise<void> {
-  const { flags, values } = parsed;
+  const { flags } = parsed;
   const failsOnDoubt = readFailsOnDoubt(parsed);
   const limitMs = readMs(parsed, 'timeout');
-  const request = {
-    ...readProgramOrCluster(parsed),
-    ...readIncluded(parsed),
-    consent: readConsent(parsed),
-    isInPlace: flags.has('in-place'),
-    reset: readReset(parsed),
-    out: values.get('out'),
-    onOutput: (text: string) => void process.stderr.write(text),
-  };
+  const request = { ...readGuardedRequest(parsed), onOutput: (text: string) => void process.stderr.write(text) };
 
   const canceled = await watchCancelation();
-  announce(readAllowed(parsed));
-  if (flags.has('ask')) printNotice('Start the run? (y/n)');
-  const isAgreed = !flags.has('ask') || (await readsYes(canceled));
+  const repetition = 'Each request that may write is sent three times, which repeats real actions such as payments and mails.';
+  const isAgreed = await announceRuns(parsed, repetition, canceled);
   const signal = limitMs === null ? canceled : AbortSignal.any([canceled, AbortSignal.timeout(Math.ceil(limitMs))]);
   const result = isAgreed ? await runDuplicated({ ...request, signal }, installation) : null;
   if (result === null) {
@@ -84,12 +71,6 @@ async function exploreDuplicates(parsed: ParsedOptions, installation: Installati
   const format = flags.has('json') ? printableJson : flags.has('markdown') ? asMarkdown : asText;
   process.stdout.write(`${format(result)}\n`);
   process.exitCode = exitCodeOf(result, failsOnDoubt);
-}
-
-function announce(allowed: readonly string[]): void {
-  const reach = ['this machine', ...allowed].join(', ');
-  printNotice('Each request that may write is sent three times, which repeats real actions such as payments and mails.');
-  printNotice(`The program can use only ${reach}. That does not stop a tunnel from this machine to another one.`);
 }
 
 function exitCodeOf(result: DuplicationResult, failsOnDoubt: boolean): number {

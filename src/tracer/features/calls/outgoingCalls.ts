@@ -1,5 +1,8 @@
 // Records each HTTP request of a client as an activity, from its creation until the end of its response.
 
+import type { EffectListener } from '../../../model/schedule/retries.ts';
+import { safeMethods } from '../../../model/schedule/trials.ts';
+import { findInjector } from '../../sources/injector.ts';
 import { statusOf } from '../../../model/wire/responses.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
@@ -20,18 +23,21 @@ interface Call {
   /** Undefined for a call over the budget. */
   readonly activity: Activity | undefined;
   readonly target: Target | undefined;
+  /** Set if `explore --retry` wants to know when it has taken effect. */
+  readonly onEffect: EffectListener | undefined;
   status: number;
   chunks?: ChunkTimes;
 }
 
 /** A call over the budget is recorded after all if it takes longer than this, or fails. */
 const slowNs = 100e6;
+const firstErrorStatus = 400;
 const timeoutStatus = 408;
 const rateLimitStatus = 429;
 
 export const outgoingCalls: Feature = { name: 'outgoing calls', level: 'watch', start: recordCalls };
 
-function recordCalls({ recorder }: Tracer): Listening {
+function recordCalls({ recorder, contract }: Tracer): Listening {
   const calls = new SafeWeakMap<HttpCall, Call>();
   /** By socket: the start of the call that waits for it to connect. */
   const connecting = new SafeWeakMap<object, number>();
@@ -52,14 +58,16 @@ function recordCalls({ recorder }: Tracer): Listening {
       // Only level `full` has the causes that show whether a call is a retry.
       const hasCause = activity !== undefined && recorder.hasFullDetail;
       if (hasCause) topicOf('callStarted').publish();
-      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs) : undefined, status: 0 });
+      const onEffect = safeMethods.includes(http.method) ? undefined : findInjector(contract)?.startEffect();
+      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs) : undefined, onEffect, status: 0 });
       if (http.limitedAgent) queues.add(http.limitedAgent, http.host, queuedInAgent);
       queues.onCall(http.host, activity === undefined ? 0 : startNs);
     },
-    callSent(http) {
+    callSent(http, header) {
       const call = recorder.hasFullDetail ? calls.get(http) : undefined;
       if (call?.activity === undefined) return;
       recorder.observe('callSent', 0, { callNs: call.startNs, connectNs: connectTimeOf(http.socket) });
+      if (!safeMethods.includes(http.method)) topicOf('writingCallSent').publish(call.startNs, header ?? dataProperty(http.request, '_header'));
       if (dataProperty(http.socket, 'connecting') === true) connecting.set(http.socket!, call.startNs);
     },
     callOnStream(http) {
@@ -76,6 +84,7 @@ function recordCalls({ recorder }: Tracer): Listening {
       const call = calls.get(http);
       if (call === undefined || (http.client === 'undici' && http.status < 200)) return;
       call.status = statusOf(http.status);
+      if (call.status < firstErrorStatus) call.onEffect?.(http.method);
       if (call.activity !== undefined) recorder.begin().activityStatus(call.activity.id, call.status);
       if (call.activity !== undefined && recorder.hasFullDetail) recorder.observe('callAnswered', 0, { callNs: call.startNs });
       if (call.target !== undefined && isFailure(http.status)) targets.fail(call.target, call.startNs);

@@ -2,6 +2,7 @@
 //
 // A queue settles a job after its handler, and can then still refuse the result. Such an activity lasts until both have happened.
 
+import type { InjectableJob, InjectionStep } from '../../../model/schedule/retries.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
 import type { Activity } from '../../recording/activity.ts';
@@ -133,6 +134,16 @@ export class Handling implements CallObserver {
     });
     recorder.endActivity(activity, { outcome, detail: this.detail || (hasFailed && this.#hasExpired ? 'expired' : '') });
     served.reportEnd(durationNs, activity.name);
+  }
+
+  /** For `explore --retry`. Undefined if it has no record, or its description does not say when it runs again. */
+  describeJob(): Pick<InjectableJob, 'kind' | 'retries'> | undefined {
+    const retries = this.#delivery.findRetries?.();
+    return retries && this.#activity && { kind: this.#activity.name, retries };
+  }
+
+  recordInjection(step: InjectionStep, test: string, effect: string): void {
+    this.#context.recorder.observe('injectionStep', 0, { step, activity: this.#id, test, effect });
   }
 
   /** Records and reports it if it takes long, because it may never end. */

@@ -1,5 +1,7 @@
 // What the description of a library can record: sends, and the handling of what was sent.
 
+import { injectedAttempts } from './injectedJobs.ts';
+import { findInjector } from '../../sources/injector.ts';
 import { threadId } from 'node:worker_threads';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { Shares } from '../../resources/stackBudget.ts';
@@ -34,6 +36,12 @@ const takersOf = shared(({ recorder }) => new Takers(recorder));
 function spellsOf(tracer: Tracer): ((word: string) => boolean) | undefined {
   const names = namesOf(tracer);
   return names && ((word) => names.spelling.spells(word, true));
+}
+
+function withInjectedAttempts(delivery: Delivery): Delivery {
+  const { count } = injectedAttempts;
+  if (count === 0) return delivery;
+  return { ...delivery, items: delivery.items.map((item) => ({ ...item, attempt: Math.max(1, item.attempt) + count })) };
 }
 
 /** There is one for each library that the thread has loaded. */
@@ -106,13 +114,14 @@ export class Handoffs {
       maxAttempts: outgoing.maxAttempts ?? 0,
     });
     recorder.requestFlush();
-    return new Sent(recorder, keys, outgoing, send);
+    const onAdded = library.kind === 'job' ? findInjector(this.#tracer.contract)?.startEffect() : undefined;
+    return new Sent(recorder, keys, outgoing, send, onAdded);
   }
 
   /** The library is about to call a handler. */
   handle(delivery: Delivery): Handling {
     this.#context.errors.isServer = true;
-    const handling = new Handling(this.#context, delivery);
+    const handling = new Handling(this.#context, withInjectedAttempts(delivery));
     if (delivery.key === undefined) return handling;
     const { 0: owner, 1: id } = delivery.key;
     if (!this.#running.has(owner)) this.#running.set(owner, new Map());

@@ -95,12 +95,13 @@ function definePoints<Context>(
       return undefined;
     }
   };
-  return library.points.map(({ file, inside, call, isAwaited, yields, isOptional = false, values = '', start }, at) => {
+  return library.points.map(({ file, inside, call, isAwaited, yields, callsHandler, isOptional = false, values = '', start }, at) => {
     libraryProbesOf(tracer).define(firstId + at, (getValues, args) => {
       const own = state.isDisabled || recorder.hasEnded ? undefined : read(getValues);
       return own && (start(context, own as never, args as never) ?? undefined);
     });
-    const place = { id: firstId + at, inside: inside?.source, call: call?.source, isAwaited, yields: yields?.source, values };
+    const isRepeatable = tracer.contract.hasInjector && callsHandler;
+    const place = { id: firstId + at, inside: inside?.source, call: call?.source, isAwaited, isRepeatable, yields: yields?.source, values };
     return { file, isOptional, place };
   });
 }

@@ -1,5 +1,6 @@
 // What the description of a library says about its sends, its deliveries and the rest of a call.
 
+import type { Retries } from '../../../model/schedule/retries.ts';
 import type { HandoffKind } from '../../../model/kinds/handoffKinds.ts';
 
 export interface LibraryTraits {
@@ -81,4 +82,6 @@ export interface Delivery {
   lacksAck?(): boolean;
   /** Whether the library tries again after this error. */
   willRetry?(error: unknown): boolean;
+  /** For `explore --retry`, which also needs a point with `callsHandler`. */
+  findRetries?(): Retries;
 }

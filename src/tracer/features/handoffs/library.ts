@@ -25,6 +25,8 @@ export interface Point<Context = Handoffs> {
   readonly call?: RegExp;
   readonly isAwaited?: boolean;
   readonly yields?: RegExp;
+  /** Whether the call runs the handler of a job, so that `explore --retry` can repeat it. */
+  readonly callsHandler?: boolean;
   /** Whether a version may lack it. */
   readonly isOptional?: boolean;
   readonly values?: string;

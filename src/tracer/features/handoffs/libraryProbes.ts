@@ -1,5 +1,8 @@
 // The probes in the code of libraries: see transform/libraryProbes.ts. They pass each call to the point that describes it.
 
+import { apply } from '../../base/intrinsics.ts';
+import { findInjector } from '../../sources/injector.ts';
+import { callWithInjector } from './injectedJobs.ts';
 import { fail, isStackOverflow } from '../../base/guard.ts';
 import { isObject } from '../../base/properties.ts';
 import { thrownInWrappers } from '../../loading/fatalExcerpt.ts';
@@ -13,15 +16,17 @@ type Start = (values: () => readonly unknown[], args: readonly unknown[]) => Cal
 export const part = 'queues and brokers';
 const noArguments: readonly unknown[] = [];
 
-export const libraryProbesOf: (tracer: Tracer) => LibraryProbes = shared((tracer) => new LibraryProbes(settlementsOf(tracer)));
+export const libraryProbesOf: (tracer: Tracer) => LibraryProbes = shared((tracer) => new LibraryProbes(settlementsOf(tracer), tracer.contract));
 
 /** No method throws. */
 export class LibraryProbes {
   /** By the id of a place. */
   readonly #starts: Start[] = [];
   readonly #settlements: Settlements;
+  readonly #contract: Tracer['contract'];
 
-  constructor(settlements: Settlements) {
+  constructor(settlements: Settlements, contract: Tracer['contract']) {
+    this.#contract = contract;
     this.#settlements = settlements;
   }
 
@@ -39,6 +44,18 @@ export class LibraryProbes {
 
   open(id: number, values: () => readonly unknown[], isAwaited: boolean): Call {
     return new Call(this.#starts[id]!, values, isAwaited);
+  }
+
+  /** The function that it returns throws what the handler throws. */
+  repeatable(call: Call, receiver: unknown, callee: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
+    return (...args) => {
+      const observe = (): CallObserver | undefined => {
+        for (const each of args) call.arg(each);
+        return call.start().observer;
+      };
+      const handlerCall = { observe, take: () => void call.take(), invoke: () => apply(callee, receiver, args) };
+      return callWithInjector(findInjector(this.#contract), handlerCall);
+    };
   }
 
   returned<T>(call: Call, value: T): T {

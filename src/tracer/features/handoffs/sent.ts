@@ -1,5 +1,6 @@
 // A send that has its record, and whose id or result is still to come.
 
+import type { EffectListener } from '../../../model/schedule/retries.ts';
 import { nameError } from '../../base/describeError.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -11,10 +12,12 @@ export class Sent {
   readonly #keys: Keys;
   readonly #channel: Item;
   readonly #send: number;
+  readonly #onAdded: EffectListener | undefined;
   #isSettled = false;
   #isDuplicate = false;
 
-  constructor(recorder: Recorder, keys: Keys, { channel, scope }: Item, send: number) {
+  constructor(recorder: Recorder, keys: Keys, { channel, scope }: Item, send: number, onAdded?: EffectListener) {
+    this.#onAdded = onAdded;
     this.#recorder = recorder;
     this.#keys = keys;
     this.#channel = { channel, scope };
@@ -28,8 +31,10 @@ export class Sent {
 
   /** Only the first call of this method or of {@link fail} counts. */
   settle(id?: Id, failure = ''): void {
-    if (!this.#isSettled) this.#record(id, failure, false);
+    if (this.#isSettled) return;
     this.#isSettled = true;
+    this.#record(id, failure, false);
+    if (failure === '') this.#onAdded?.('job');
   }
 
   /** Before {@link settle}: the queue has presumably kept an earlier job instead. */

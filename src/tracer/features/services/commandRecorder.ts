@@ -1,5 +1,7 @@
 // Decides which commands of services are recorded, and writes their records.
 
+import type { EffectListener } from '../../../model/schedule/retries.ts';
+import { findInjector } from '../../sources/injector.ts';
 import { codeIn } from '../../../model/facts/fields.ts';
 import { observationTypes } from '../../../model/facts/observations.ts';
 import { type CommandStep, commandRoles, commandSteps, type Service, services } from '../../../model/kinds/serviceKinds.ts';
@@ -43,6 +45,8 @@ export interface SentCommand {
   isInTransaction: boolean;
   /** At level `watch`: the request or test in whose context it was written; 0 or less if unknown. */
   readonly activity: number;
+  /** Set if `explore --retry` wants to know when it has been committed. */
+  readonly onEffect: EffectListener | undefined;
 }
 
 export interface Address {
@@ -89,6 +93,12 @@ export class CommandRecorder {
   get contents(): ContentRecorder | undefined {
     this.#contents ??= contentsOf(this.#tracer);
     return this.#contents;
+  }
+
+  /** To be called during the write. */
+  startEffect(statement: Statement | null): EffectListener | undefined {
+    const injector = findInjector(this.#tracer.contract);
+    return statement?.role === 'write' || statement?.role === 'commit' ? injector?.startEffect() : undefined;
   }
 
   /** To be called during the write, after a reading of the clock. */

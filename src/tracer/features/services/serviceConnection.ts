@@ -29,6 +29,8 @@ export class ServiceConnection implements Conversation {
   #answers = 0;
   #isFailing = false;
   #isInTransaction = false;
+  /** Whether a disturbed job has written since the last command outside of a transaction. */
+  #hasWritten = false;
 
   constructor(parts: ConnectionDependencies, protocol: Protocol, id: number, peer: string) {
     this.#parts = parts;
@@ -93,6 +95,7 @@ export class ServiceConnection implements Conversation {
       rows: 0,
       isInTransaction: false,
       activity: recorder.sampler?.activity.contextId ?? 0,
+      onEffect: commands.startEffect(statement),
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);
@@ -142,10 +145,19 @@ export class ServiceConnection implements Conversation {
       this.#isInTransaction = command.isInTransaction;
       const step = command.error === '' ? 'succeeded' : command.error === null ? 'unknown' : 'failed';
       commands.ended(this.#address, command, step, position, answers, changesState);
+      this.#followWrites(command);
     }
     if (this.#isFailing) commands.ended(this.#address, this.#pending.first!, 'failing', answers - 1, answers, false);
     this.#answers = 0;
     this.#isFailing = false;
+  }
+
+  #followWrites({ statement, error, isInTransaction, onEffect }: SentCommand): void {
+    if (onEffect !== undefined && error === '') {
+      this.#hasWritten ||= statement!.role === 'write';
+      if (this.#hasWritten && !isInTransaction) onEffect(statement!.name);
+    }
+    this.#hasWritten &&= isInTransaction;
   }
 
   /** To be called after a reading of the clock. @returns whether to call it again even if the program is idle */

@@ -1,5 +1,6 @@
 // Records the start and the end of tests as activities.
 
+import { findInjector } from '../../sources/injector.ts';
 import { titleSeparator } from '../../../model/testRunners.ts';
 import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
@@ -36,6 +37,7 @@ export class TestRecorder {
   readonly #expected: ExpectedErrors;
   readonly #recordsMessages: boolean;
   readonly #sites: ErrorSites;
+  readonly #contract: Tracer['contract'];
   readonly #running = new WeakMap<object, Activity>();
   #file = '';
   #hasDefined = false;
@@ -45,6 +47,7 @@ export class TestRecorder {
     this.#recorder = recorder;
     this.#resources = resources;
     this.#placeOf = loading!.placeOf;
+    this.#contract = contract;
     this.#recordsMessages = contract.recordsOutput;
     this.#sites = stacks.sites;
   }
@@ -73,6 +76,7 @@ export class TestRecorder {
     keepAssertedValues();
     const activity = this.#recorder.startActivity('test', nameOf(titles));
     this.#running.set(test, activity);
+    findInjector(this.#contract)?.startTest(nameOf(titles));
     claim(this.#recorder, activity.id, true);
     if (scope !== undefined)
       this.#resources.watch(scope, () => {

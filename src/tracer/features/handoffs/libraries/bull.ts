@@ -1,5 +1,6 @@
 // Bull. As with BullMQ, the time at which a job was created is a part of its id.
 
+import type { Retries } from '../../../../model/schedule/retries.ts';
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
 import type { Delivery, Id } from '../items.ts';
@@ -7,7 +8,7 @@ import type { Library } from '../library.ts';
 import type { Sent } from '../sent.ts';
 
 interface Job {
-  readonly queue: { readonly name: string; readonly keyPrefix: string };
+  readonly queue: { readonly name: string; readonly keyPrefix: string; readonly settings: { readonly maxStalledCount: number; readonly stalledInterval: number } };
   readonly id: string | number;
   readonly name: string;
   readonly timestamp: number;
@@ -15,7 +16,8 @@ interface Job {
   readonly attemptsMade: number;
   /** Set once it has completed, or has failed for good. */
   readonly finishedOn?: number | null;
-  readonly opts: { readonly jobId?: unknown; readonly debounce?: unknown };
+  readonly opts: { readonly jobId?: unknown; readonly debounce?: unknown; readonly attempts: number };
+  readonly _discarded?: boolean;
 }
 
 const jobFile = /\/lib\/job\.js$/;
@@ -52,6 +54,7 @@ export const bull: Library = {
       file: queueFile,
       inside: /processJob/,
       call: /handler/,
+      callsHandler: true,
       start: (handoffs, _, [job]: [Job]) => handoffs.handle(deliveryOf(job)),
     },
     {
@@ -87,7 +90,21 @@ export const bull: Library = {
 
 function deliveryOf(job: Job): Delivery {
   const items = [{ channel: job.queue.name, id: idOf(job), attempt: job.attemptsMade + 1 }];
-  return { items, name: nameOf(job), key: [job], isSettledByLibrary: true };
+  return { items, name: nameOf(job), key: [job], isSettledByLibrary: true, findRetries: () => retriesOf(job) };
+}
+
+function retriesOf(job: Job): Retries {
+  const { maxStalledCount, stalledInterval } = job.queue.settings;
+  const stall = (): Error => {
+    const error = new Error('The worker has abandoned the job.');
+    // The queue then stores no result, and no longer renews the lock.
+    Object.assign(job, { moveToFailed: () => Promise.reject(error) });
+    return error;
+  };
+  return {
+    followError: () => job.attemptsMade + 1 < job.opts.attempts && !job._discarded,
+    stall: maxStalledCount > 0 && stalledInterval > 0 ? stall : undefined,
+  };
 }
 
 function isUnique({ opts }: Job): boolean {

@@ -1,5 +1,6 @@
 // BullMQ. The time at which a job was created is a part of its id, so an add that the queue drops as a duplicate links nothing.
 
+import type { Retries } from '../../../../model/schedule/retries.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { makeRoom } from '../../../base/refusals.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
@@ -14,7 +15,7 @@ interface Queue {
   readonly name: string;
   readonly processFn?: unknown;
   readonly jobsOpts?: unknown;
-  readonly opts: { readonly connection?: unknown };
+  readonly opts: { readonly connection?: unknown; readonly maxStalledCount?: number; readonly skipStalledCheck?: boolean };
   /** The later versions have a backend. */
   readonly backend?: { readonly closing?: unknown };
   readonly connection?: { readonly closing?: unknown };
@@ -32,7 +33,8 @@ interface Job {
   readonly attemptsStarted?: number;
   /** Set once it has completed, or has failed for good. */
   readonly finishedOn?: number;
-  readonly opts: { readonly jobId?: unknown; readonly deduplication?: unknown; readonly debounce?: unknown };
+  readonly opts: { readonly jobId?: unknown; readonly deduplication?: unknown; readonly debounce?: unknown; readonly attempts?: number };
+  readonly discarded?: boolean;
 }
 
 interface Verdict {
@@ -49,6 +51,7 @@ const ownVerdicts = new WeakMap<Job, Verdict>();
 /** The queues and ids of the jobs that this thread has added, and that can have duplicates. */
 const addedIds = new Map<string, true>();
 const maxAddedIds = 1000;
+const unretriedErrors = /^(?:Unrecoverable|Delayed|Waiting|WaitingChildren)Error$/;
 
 export const bullmq: Library = {
   name: 'BullMQ',
@@ -93,6 +96,7 @@ export const bullmq: Library = {
     {
       file: workerFile,
       call: /this\.callProcessJob/,
+      callsHandler: true,
       values: 'this',
       start: (handoffs, [worker]: [Queue], [job]: [Job]) => handoffs.handle(deliveryOf(worker, job)),
     },
@@ -192,6 +196,18 @@ function deliveryOf(worker: Queue, job: Job): Delivery {
     handler: worker.processFn,
     key: [worker, job],
     isSettledByLibrary: true,
+    findRetries: () => retriesOf(worker, job),
+  };
+}
+
+function retriesOf({ opts }: Queue, job: Job): Retries {
+  const attempt = job.attemptsMade + (job.attemptsStarted === undefined ? 0 : 1);
+  const isFinal = (error: unknown): boolean => job.discarded === true || unretriedErrors.test(String(dataProperty(error, 'name')));
+  // After this error, the worker presumes that the handler has moved the job, and no longer renews its lock.
+  const stall = (): Error => Object.assign(new Error('The worker has abandoned the job.'), { name: 'DelayedError' });
+  return {
+    followError: (error) => attempt < (job.opts.attempts ?? 0) && !isFinal(error),
+    stall: opts.maxStalledCount === 0 || opts.skipStalledCheck ? undefined : stall,
   };
 }
 

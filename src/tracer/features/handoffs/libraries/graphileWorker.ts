@@ -54,6 +54,7 @@ export const graphileWorker: Library = {
     {
       file: worker,
       call: /task/,
+      callsHandler: true,
       values: 'job, task',
       start: (handoffs, [job, handler]: [Job, unknown]) =>
         handoffs.handle({
@@ -61,6 +62,7 @@ export const graphileWorker: Library = {
           handler,
           key: [job],
           isSettledByLibrary: true,
+          findRetries: () => ({ followError: () => job.attempts < job.max_attempts }),
         }),
     },
     {

@@ -116,6 +116,7 @@ export const pgBoss: Library = {
       file,
       inside: handling,
       call: /callback/,
+      callsHandler: true,
       values: 'this, callback',
       start(handoffs, [manager, handler]: [Manager, unknown], [taken]: [Job | Job[]]) {
         const jobs = [taken].flat();

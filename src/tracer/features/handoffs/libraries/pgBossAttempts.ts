@@ -1,5 +1,6 @@
 // The attempts of pg-boss's jobs. The library settles each job of a batch by its id, and so can the handler.
 
+import type { Retries } from '../../../../model/schedule/retries.ts';
 import type { ActivityOutcome } from '../../../../model/vocabulary.ts';
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { dataProperty } from '../../../base/properties.ts';
@@ -64,7 +65,8 @@ export function startAttempts(handoffs: Handoffs, manager: Manager, jobs: readon
     payload: handoffs.hashesPayloads ? jsonPayloadOf(job.data) : undefined,
     attempt: (retriesOf(job) ?? failures.get(job.id) ?? -1) + 1,
   }));
-  const handling = handoffs.handle({ items, handler, isSettledByLibrary: true });
+  const findRetries = (): Retries => ({ followError: () => jobs.every(mayBeRetried) });
+  const handling = handoffs.handle({ items, handler, isSettledByLibrary: true, findRetries });
   for (const [item, job] of jobs.entries()) {
     const retries = retriesOf(job);
     const limit = job.retryLimit ?? job.retrylimit ?? manager.queues?.[job.name]?.retryLimit ?? 0;
@@ -142,6 +144,11 @@ function findAttempts(manager: Manager, jobs: unknown): readonly Attempt[] {
     const retries = dataProperty(job, 'retryCount') ?? attempt?.retries;
     return attempt !== undefined && retries === attempt.retries ? [attempt] : [];
   });
+}
+
+/** Without `includeMetadata`, the limit of a job is unknown. */
+function mayBeRetried(job: Job): boolean {
+  return (retriesOf(job) ?? 0) < (job.retryLimit ?? job.retrylimit ?? Infinity);
 }
 
 function retriesOf(job: Job): number | undefined {

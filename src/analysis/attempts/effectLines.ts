@@ -1,0 +1,73 @@
+// Finds the lines of the user behind a command, an outgoing call or a send, and the one that tells it from the others.
+//
+//     const one = (sql) => await db.query(sql);      has sent all statements, so it names none
+//     await one('UPDATE users …');                   the line of this statement
+
+import { entryOf } from '../../model/entryOf.ts';
+import type { Send } from '../../model/trace/handoffs.ts';
+import type { SourceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isUserSource, isUserTask } from '../../model/userCode.ts';
+import { findAncestor } from '../ancestors.ts';
+import { commandOfSpan } from '../attribution/commandFacts.ts';
+import { allCallsOf } from '../attribution/mergedCalls.ts';
+import { startsOf } from '../attribution/startedSpans.ts';
+import { callersOf } from '../databases/races/callers.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+/** From the inside out, each line once. Empty if unknown. */
+export type Lines = readonly SourceIndex[];
+
+export function linesOfSpan(trace: Trace, span: SpanIndex): Lines {
+  const atNs = trace.spans.startNs.at(span);
+  const command = commandOfSpan(trace).get(span);
+  if (command === undefined) return distinct(trace, linesAbove(trace, trace.spans.task[span], atNs));
+  const [call] = allCallsOf(trace, command);
+  if (call === undefined) return distinct(trace, [command.source]);
+  const callers = callersOf(trace, call, atNs).map(({ wait }) => trace.waits.source[wait] ?? 0);
+  return distinct(trace, [command.source, call.returnedAt ?? 0, ...callers]);
+}
+
+export function linesOfSend(trace: Trace, { fact }: Send): Lines {
+  return distinct(trace, [fact.source, ...linesAbove(trace, fact.task, fact.timeNs)]);
+}
+
+function linesAbove(trace: Trace, running: TaskIndex, atNs: number): Lines {
+  const task = findAncestor(trace, running, (each) => isUserTask(trace, each));
+  return task < 0 ? [] : callersOf(trace, { task, wait: -1 }, atNs).map(({ wait }) => trace.waits.source[wait] ?? 0);
+}
+
+function distinct(trace: Trace, sources: Lines): Lines {
+  const ofUser = sources.filter((source) => source !== 0 && isUserSource(trace, source));
+  return Array.from(Map.groupBy(ofUser, (source) => textOfLine(trace, source)).values(), ([first]) => first);
+}
+
+/** The same in all runs of a program. */
+export function textOfLine({ sources, strings }: Trace, source: SourceIndex): string {
+  return `${strings[sources.file[source]]}:${sources.line[source]}`;
+}
+
+/** The name of a command or call, with the shape of its statement. */
+export function shapeOfSpan(trace: Trace, span: SpanIndex): string {
+  const name = trace.strings[trace.spans.name[span]];
+  // The port of a server can differ between runs.
+  return commandOfSpan(trace).has(span) ? `${name} ${commandOfSpan(trace).get(span)!.content?.shape}` : name.replace(/:\d+/, '');
+}
+
+/** The innermost line that has started nothing else, or else the outermost. O(commands + calls) once per trace. */
+export function ownLineOf(trace: Trace, lines: Lines): SourceLocation | null {
+  const own = lines.find((source) => (shapesByLine(trace).get(textOfLine(trace, source))?.size ?? 0) <= 1);
+  return sourceLocation(trace, own ?? lines.at(-1) ?? 0);
+}
+
+const shapesByLine = oncePerTrace((trace) => {
+  const shapes = new Map<string, Set<string>>();
+  for (const span of startsOf(trace).keys()) {
+    const role = commandOfSpan(trace).get(span)?.role;
+    // A client connects and opens transactions on behalf of the first line that needs that.
+    if (role !== undefined && role !== 'read' && role !== 'write') continue;
+    for (const source of linesOfSpan(trace, span)) entryOf(shapes, textOfLine(trace, source), () => new Set()).add(shapeOfSpan(trace, span));
+  }
+  return shapes;
+});

@@ -1,0 +1,112 @@
+// Lists what an attempt of a job has done to the outside.
+//
+// An **action** is a write to a database, a call of HTTP that may write, or a job that is added. It is an **effect** if it has taken
+// place: the write has changed a row and was committed, the call has got a status below 400, or the queue has accepted the job as new.
+
+import { callStartedAt } from '../activities/callStarts.ts';
+import { observationsOf } from '../observations.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { safeMethods } from '../../model/schedule/trials.ts';
+import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
+import type { Command } from '../../model/trace/commands.ts';
+import type { Send } from '../../model/trace/handoffs.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { commandOfSpan, endedAt, nameOf } from '../attribution/commandFacts.ts';
+import { sendsOfActivity } from '../attribution/handoffs.ts';
+import { workByOwner } from '../attribution/remoteWork.ts';
+import { accessesByCommand, hasWritten } from '../databases/rowAccesses.ts';
+import { sessionsOf } from '../databases/sessions/sessions.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { type Lines, linesOfSend, linesOfSpan, shapeOfSpan, textOfLine } from './effectLines.ts';
+
+export interface Action {
+  /** `UPDATE customer`, `POST example.com/charges` */
+  readonly name: TextValue;
+  /** What it does, without its values. It is the same in all runs of a program. */
+  readonly shape: string;
+  /** The shape with the lines. All statements of a program can have the line of one helper. */
+  readonly key: string;
+  readonly lines: Lines;
+  /** −1 for a job. */
+  readonly span: SpanIndex;
+  readonly command?: Command;
+  readonly isEffect: boolean;
+  /** When its success became known, which for a write is the response to its commit. Infinite without a success. */
+  readonly doneNs: Nanoseconds;
+}
+
+const firstErrorStatus = 400;
+const known = oncePerTrace(() => new Map<SpanIndex, readonly Action[]>());
+
+/** In the order of their successes. */
+export function actionsOf(trace: Trace, attempt: SpanIndex): readonly Action[] {
+  return entryOf(known(trace), attempt, () => {
+    const jobs = sendsOfActivity(trace, attempt).flatMap((send) => (send.fact.handoff === 'job' ? [actionOfSend(trace, send)] : []));
+    const others = (workByOwner(trace).spans.get(attempt) ?? []).flatMap(({ span }) => actionOfSpan(trace, span) ?? []);
+    // A queue stores the job with a command of its own.
+    const linesOfJobs = new Set(jobs.flatMap(({ lines }) => lines.slice(0, 1).map((line) => textOfLine(trace, line))));
+    const own = others.filter(({ lines }) => lines.length === 0 || !linesOfJobs.has(textOfLine(trace, lines[0])));
+    return [...own, ...jobs].sort((a, b) => a.doneNs - b.doneNs || 0);
+  });
+}
+
+export function effectsOf(trace: Trace, attempt: SpanIndex): readonly Action[] {
+  return actionsOf(trace, attempt).filter(({ isEffect }) => isEffect);
+}
+
+function actionOfSpan(trace: Trace, span: SpanIndex): Action | undefined {
+  const command = commandOfSpan(trace).get(span);
+  const facts = command === undefined ? factsOfCall(trace, span) : factsOfCommand(trace, command);
+  return facts && { ...facts, span, ...identify(trace, shapeOfSpan(trace, span), linesOfSpan(trace, span)) };
+}
+
+type Facts = Pick<Action, 'name' | 'command' | 'isEffect' | 'doneNs'>;
+
+function factsOfCommand(trace: Trace, command: Command): Facts | undefined {
+  if (command.role !== 'write') return undefined;
+  const commit = sessionsOf(trace).get(command)?.commit ?? null;
+  const hasChanged = accessesByCommand(trace).get(command)?.some(hasWritten) ?? command.content?.count !== 0;
+  // The verbs of Redis have no table beside them.
+  const name = command.service === 'Redis' ? nameOf(trace, command) : nameOf(trace, command).slice(command.service.length + 1);
+  return { name, command, isEffect: commit !== null && hasChanged, doneNs: commit === null ? Infinity : endedAt(trace, commit) };
+}
+
+function factsOfCall(trace: Trace, span: SpanIndex): Facts | undefined {
+  const { spans, strings } = trace;
+  const name = strings[spans.name[span]];
+  if (safeMethods.includes(name.split(' ', 1)[0])) return undefined;
+  const isEffect = spans.status[span] > 0 && spans.status[span] < firstErrorStatus;
+  return { name, isEffect, doneNs: isEffect ? (callAnswersOf(trace).get(span) ?? spans.endNs.at(span)) : Infinity };
+}
+
+/** `fetch` resolves before the body has arrived. */
+const callAnswersOf = oncePerTrace(
+  (trace) =>
+    new Map(
+      observationsOf(trace, 'callAnswered').map(({ task, callNs, timeNs }) => [callStartedAt(trace, trace.tasks.thread[task], callNs), timeNs]),
+    ),
+);
+
+/** As the name of its attempts. */
+export function nameOfSentJob({ fact }: Send): string {
+  return [fact.channel, fact.name].filter(Boolean).join('/');
+}
+
+function actionOfSend(trace: Trace, send: Send): Action {
+  const { settled } = send;
+  const job = nameOfSentJob(send);
+  const isAccepted = settled !== undefined && settled.failure === '';
+  return {
+    name: translatableText('the adding of the job {0}', job),
+    ...identify(trace, `job ${job}`, linesOfSend(trace, send)),
+    span: -1,
+    isEffect: isAccepted && !settled.isDuplicate,
+    doneNs: isAccepted ? settled.timeNs : Infinity,
+  };
+}
+
+function identify(trace: Trace, shape: string, lines: Lines): Pick<Action, 'shape' | 'key' | 'lines'> {
+  return { shape, lines, key: [shape, ...lines.map((line) => textOfLine(trace, line))].join(' ') };
+}

@@ -1,0 +1,87 @@
+// Narrows a failed sweep down to one injection into one kind of job, and confirms it.
+//
+//     sweep of this kind ─ fails ─→ each injection alone ─ does harm ─→ with the library's retry ─ the same ─→ undisturbed ─ passes ─→ unsafe
+
+import type { Injection } from '../../../model/schedule/retries.ts';
+import { uncheckedJobs } from '../../../model/schedule/retryReport.ts';
+import { findAssertions } from './failedAssertions.ts';
+import { type Doubt, type Harm, judgeInjection } from './judgeInjection.ts';
+import type { RetryRun, RetryRuns } from './retryRuns.ts';
+
+/** `run`: the one that shows it. */
+export type Judgement = Doubt | (Harm & { readonly run: RetryRun }) | { readonly kind: 'passed'; readonly run: RetryRun };
+
+export interface Search {
+  readonly runs: RetryRuns;
+  readonly undisturbed: RetryRun;
+  /** Of all kinds of jobs. */
+  readonly sweep: RetryRun;
+}
+
+const stopped: Doubt = { kind: 'doubt', reason: 'stopped' };
+const reasonsByRank = Object.keys(uncheckedJobs);
+
+export async function judgeJob(name: string, search: Search): Promise<Judgement> {
+  const { runs, sweep } = search;
+  if (sweep.ended === 0 || isBesideFailures(name, search)) return judgePassed(name, sweep);
+  const isAlone = sweep.jobs.every(({ job }) => job === name) && sweep.jobs.length > 0;
+  const ownSweep = isAlone ? sweep : await runs.run({ kind: 'sweep', job: name });
+  if (ownSweep === null) return stopped;
+  if (ownSweep.ended === 0) return judgePassed(name, ownSweep);
+
+  const doubts: Doubt[] = [{ kind: 'doubt', reason: 'onlyTogether', failure: findAssertions(ownSweep)[0] }];
+  for (const injection of listSuspects(ownSweep)) {
+    const judgement = await tryInjection(injection, search);
+    if (judgement?.kind === 'harm' || judgement === stopped || judgement?.reason === 'failsUndisturbed') return judgement;
+    if (judgement !== undefined) doubts.push(judgement);
+  }
+  return doubts.sort((a, b) => reasonsByRank.indexOf(a.reason) - reasonsByRank.indexOf(b.reason))[0]!;
+}
+
+function judgePassed(name: string, run: RetryRun): Judgement {
+  const hasRunTwice = run.jobs.some(({ job, attempts, injections }) => job === name && injections.length > 0 && attempts.length > 1);
+  return hasRunTwice ? { kind: 'passed', run } : { kind: 'doubt', reason: 'notRepeated' };
+}
+
+/** Undefined unless all failures are of tests that have a disturbed job. Any job can have caused another failure. */
+function findFailedTests(run: RetryRun): ReadonlySet<string | undefined> | undefined {
+  const failed = new Set(findAssertions(run).map(({ test }) => test));
+  const areDisturbed = [...failed].every((name) => run.jobs.some(({ test }) => test === name));
+  return areDisturbed && run.ended !== 'timeLimit' ? failed : undefined;
+}
+
+/** Whether the sweep has disturbed this kind in all of its tests, and only other tests have failed. */
+function isBesideFailures(name: string, { undisturbed, sweep }: Search): boolean {
+  const failed = findFailedTests(sweep);
+  const [usual, swept] = [undisturbed, sweep].map(({ jobs }) => jobs.filter(({ job }) => job === name).map(({ test }) => test));
+  const isSweptInAll = usual!.every((test) => swept!.includes(test));
+  return failed !== undefined && isSweptInAll && swept!.every((test) => test !== '' && !failed.has(test));
+}
+
+function listSuspects(sweep: RetryRun): readonly Injection[] {
+  const failed = findFailedTests(sweep);
+  const jobs = sweep.jobs.filter(({ test }) => failed?.has(test) ?? true);
+  return jobs.flatMap(({ injections }) => injections.map(({ job, test, effect }) => ({ job, test, effect })));
+}
+
+/** Undefined if the command passes with it. */
+async function tryInjection(injection: Injection, { runs, undisturbed }: Search): Promise<Exclude<Judgement, { kind: 'passed' }> | undefined> {
+  const single = await runs.run({ kind: 'single', ...injection });
+  if (single === null) return stopped;
+  if (single.ended === 0) return undefined;
+  const suspected = judgeInjection(single, injection, undisturbed);
+  if (suspected.kind === 'doubt') return suspected;
+
+  const failure = suspected.assertions[0];
+  const run = await runs.run({ kind: 'confirm', ...injection });
+  if (run === null) return stopped;
+  if (run.ended === 0) return { kind: 'doubt', reason: 'unconfirmed', failure };
+  const confirmed = judgeInjection(run, injection, undisturbed);
+  if (confirmed.kind === 'doubt') return { ...confirmed, failure };
+  const assertions = confirmed.assertions.filter(({ id }) => suspected.assertions.some((each) => each.id === id));
+  if (assertions.length === 0) return { kind: 'doubt', reason: 'unconfirmed', failure };
+
+  const afterwards = await runs.run({ kind: 'undisturbed' });
+  if (afterwards === null) return stopped;
+  return afterwards.ended === 0 ? { ...confirmed, assertions, run } : { kind: 'doubt', reason: 'failsUndisturbed', failure };
+}

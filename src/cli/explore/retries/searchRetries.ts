@@ -1,0 +1,106 @@
+// The search of `explore --retry`: runs the command undisturbed, sweeps all jobs, and gives each kind its verdict.
+
+import { findRepeats } from '../../../analysis/attempts/repeats.ts';
+import { listJobKinds } from '../../../analysis/attempts/jobKinds.ts';
+import { shownOutput } from '../../../explore/run.ts';
+import { prepareOutputPath, saveTrace } from '../../../host/explore/savedFailure.ts';
+import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
+import { type JobVerdict, type PlacedSentence, type RetryReport, uncheckedJobs } from '../../../model/schedule/retryReport.ts';
+import { translateText } from '../../../text/translate.ts';
+import { type ReportedFinding, reportFindings } from '../../check/checkReport.ts';
+import type { Installation } from '../../installation.ts';
+import { reportGuardedRuns } from '../guardedRuns.ts';
+import { Saving } from '../saving.ts';
+import { describeEnding } from './failedAssertions.ts';
+import type { Doubt, Harm } from './judgeInjection.ts';
+import { type Judgement, judgeJob } from './judgeJob.ts';
+import { type RetryRequest, type RetryRun, RetryRuns } from './retryRuns.ts';
+
+export interface RetryResult extends RetryReport {
+  /** One for each unsafe job. Its evidence is in the trace of that job. */
+  readonly findings: readonly ReportedFinding[];
+}
+
+const keptOutput = 2000;
+
+/** Null if the signal has aborted during the first run. @throws HostError */
+export async function searchRetries(request: RetryRequest, { preload, scheduler }: Installation): Promise<RetryResult | null> {
+  const path = prepareOutputPath('trace', request.cwd, request.out, request.command[0]);
+  const command = new ScheduledCommand({ ...request, preload, scheduler });
+  try {
+    const runs = new RetryRuns(command, request);
+    const undisturbed = await runs.run({ kind: 'undisturbed' });
+    if (undisturbed === null) return null;
+    const verdicts = new Verdicts(path);
+    const hasPassed = undisturbed.ended === 0;
+    if (hasPassed) for await (const [name, judgement] of judgeJobs(runs, undisturbed)) verdicts.add(name, judgement);
+    return {
+      version: 1,
+      jobs: verdicts.jobs,
+      findings: verdicts.findings,
+      runs: runs.count,
+      ...(!hasPassed && { undisturbedFailure: { ending: `it ${describeEnding(undisturbed)}`, output: shownOutput(undisturbed.output, keptOutput) } }),
+      ...reportGuardedRuns(command, request),
+      isCanceled: request.signal.aborted,
+      unsaved: verdicts.saving.problem,
+    };
+  } finally {
+    await command.dispose();
+  }
+}
+
+async function* judgeJobs(runs: RetryRuns, undisturbed: RetryRun): AsyncGenerator<readonly [name: string, judgement: Judgement]> {
+  const kinds = listJobKinds(undisturbed.trace);
+  const sweep = kinds.some(({ obstacle }) => obstacle === undefined) ? await runs.run({ kind: 'sweep' }) : null;
+  for (const { name, obstacle } of kinds) {
+    const canJudge = obstacle === undefined && sweep !== null;
+    yield [name, canJudge ? await judgeJob(name, { runs, undisturbed, sweep }) : { kind: 'doubt', reason: obstacle ?? 'stopped' }];
+  }
+}
+
+class Verdicts {
+  readonly jobs: JobVerdict[] = [];
+  readonly findings: ReportedFinding[] = [];
+  readonly saving = new Saving();
+  /** For the trace of the first unsafe job. The further ones get a number. */
+  readonly #path: string;
+
+  constructor(path: string) {
+    this.#path = path;
+  }
+
+  add(name: string, judgement: Judgement): void {
+    if (judgement.kind === 'doubt') this.jobs.push(uncheckedVerdict(name, judgement));
+    else if (judgement.kind === 'harm') this.#addUnsafe(name, judgement, judgement.run);
+    else this.jobs.push({ name, verdict: 'no failure', reason: null, repeats: listRepeats(name, judgement.run), story: [] });
+  }
+
+  #addUnsafe(name: string, { lost, change, assertions }: Harm, run: RetryRun): void {
+    const number = this.findings.length + 1;
+    const path = number === 1 ? this.#path : this.#path.replace(/(?:\.ctrace)?$/, `-${number}.ctrace`);
+    const isSaved = this.saving.save(path, () => saveTrace(run.path, path));
+    const story = [lost, change, assertions[0]!].map(sentenceOf);
+    this.jobs.push({ name, verdict: 'unsafe', reason: null, repeats: listRepeats(name, run), story, ...(isSaved && { trace: path }) });
+
+    const [injected] = reportFindings(run.trace).values();
+    const related = story.flatMap(({ message, place }) => (place === null ? [] : [{ message, place }]));
+    const message = story.map((sentence) => sentence.message).join(' ');
+    this.findings.push({ ...injected!, rule: 'repeated-job', severity: 'error', message, place: change.place, related, suggestion: null });
+  }
+}
+
+function uncheckedVerdict(name: string, { reason, failure }: Doubt): JobVerdict {
+  const story = failure === undefined ? [] : [sentenceOf(failure)];
+  return { name, verdict: 'not checked', reason: translateText(uncheckedJobs[reason]), reasonCode: reason, repeats: [], story };
+}
+
+function sentenceOf({ message, place }: PlacedSentence): PlacedSentence {
+  return { message, place };
+}
+
+/** Each effect once, although several tests can run the job. */
+function listRepeats(name: string, { trace, jobs }: RetryRun): readonly PlacedSentence[] {
+  const repeats = jobs.filter(({ job }) => job === name).flatMap(({ attempts }) => findRepeats(trace, attempts));
+  const firsts = Array.from(Map.groupBy(repeats, ({ key }) => key).values(), ([first]) => first!);
+  return firsts.map(({ message, location }) => ({ message: `${translateText(message)}.`, place: location }));
+}

@@ -1,0 +1,69 @@
+// The contract of `explore --retry` between the launcher, the scheduler and the tracer.
+//
+// The first job of each kind in each test is chosen. An injection disturbs it in a way that any queue can: an effect takes place and loses
+// its response, or the handler runs again after it has succeeded. The scheduler decides that, and the tracer shows it the jobs, their
+// effects and their awaits.
+
+/**
+ * The position is the code in files, so only append.
+ * - `chosen`: it is the first job of its kind in its test.
+ * - `onlyOnce`: as `chosen`, but its library would never run it again.
+ * - `lost`: an `await` is about to throw, although its effect has taken place.
+ * - `again`: the handler has succeeded, and will run once more.
+ */
+export const injectionSteps = ['chosen', 'onlyOnce', 'lost', 'again'] as const;
+export type InjectionStep = (typeof injectionSteps)[number];
+
+export interface Injection {
+  /** The kind of job, which is the name of its activity. */
+  readonly job: string;
+  /** Empty outside of tests. */
+  readonly test: string;
+  /** A hash of the effect that loses its response and of its callers, which is the same in all runs. Empty to run again after a success. */
+  readonly effect: string;
+}
+
+/**
+ * - `sweep`: all injections in turn, for one kind of job or for all.
+ * - `single`: one injection. As in a sweep, the handler is called again at once, so the library sees one slow attempt.
+ * - `confirm`: one injection, after which the library itself runs the job again.
+ */
+export type RetryPlan =
+  | { readonly kind: 'undisturbed' }
+  | { readonly kind: 'sweep'; readonly job?: string | undefined }
+  | ({ readonly kind: 'single' | 'confirm' } & Injection);
+
+/** What the settings of a job and its library allow. */
+export interface Retries {
+  /** Whether the library tries the job again after this error of its handler. */
+  followError(error: unknown): boolean;
+  /** Set if the library delivers a stalled job again. Returns what the handler must throw, so that the worker abandons its job. */
+  readonly stall?: (() => Error) | undefined;
+}
+
+/** A job whose handler is about to be called. */
+export interface InjectableJob {
+  readonly kind: string;
+  readonly retries: Retries;
+  /** Each call is an attempt of its own in the trace. */
+  callHandler(): Promise<unknown>;
+  record(step: InjectionStep, test: string, effect?: string): void;
+}
+
+/** Is called with the name of an effect when that has taken place. */
+export type EffectListener = (name: string) => void;
+
+export interface Injector {
+  /** Returns what the library gets in place of the result of the handler. Undefined if the job stays undisturbed. */
+  disturb(job: InjectableJob): Promise<unknown> | undefined;
+  /** The running code starts something that can become an effect. Undefined unless that code works for a disturbed job. */
+  startEffect(): EffectListener | undefined;
+  /** An `await` of the user has got its value. Returns the error that it must throw instead. */
+  resume(): Error | undefined;
+  /** A `catch` or `finally` block starts, so an `await` may have failed by itself. */
+  recover(): void;
+  startTest(name: string): void;
+}
+
+/** The scheduler keeps its {@link Injector} under this key of `performance`. */
+export const injectorKey: unique symbol = Symbol.for('trace-concurrency.injector');

@@ -1,0 +1,78 @@
+// The result of `explore --retry`, apart from its findings. It is also the format of `--json`, so fields may only be added.
+
+import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
+import type { SourceLocation } from '../trace/sourceLocation.ts';
+import type { GuardedRuns } from './guardedRuns.ts';
+
+export type UncheckedJob =
+  | 'lock'
+  | 'failsUndisturbed'
+  | 'outlasted'
+  | 'unconfirmed'
+  | 'timeout'
+  | 'noChange'
+  | 'onlyTogether'
+  | 'notRepeated'
+  | 'onlyOnce'
+  | 'library'
+  | 'notHandled'
+  | 'stopped';
+
+/** The most telling first. */
+export const uncheckedJobs: Readonly<Record<UncheckedJob, TranslatableText>> = {
+  lock: translatableText(
+    'The command failed because a retry found the lock of the attempt before it. Check that the back-off outlasts the time limit of that lock.',
+  ),
+  failsUndisturbed: translatableText(
+    'The command failed after an injection, but then also without one. It is flaky, or it needs its data restored before each run.',
+  ),
+  outlasted: translatableText(
+    'The command failed after an immediate retry, but it does not wait for the retry of the library. Shorten the back-off in the tests, or give the job more attempts.',
+  ),
+  unconfirmed: translatableText('The command failed after an immediate retry, but not in the same way after the retry of the library.'),
+  timeout: translatableText('A test or the command timed out after an injection, so no assertion says whether the result was wrong.'),
+  noChange: translatableText(
+    'The command failed after an injection, but no recorded write, call or added job was repeated or skipped. A test may count the calls of a mock.',
+  ),
+  onlyTogether: translatableText('The command failed with all injections together, but with none of them alone.'),
+  notRepeated: translatableText('The command ended before the job had run twice.'),
+  onlyOnce: translatableText('With its settings, its library never runs it twice.'),
+  library: translatableText('Only the jobs of BullMQ, Bull, pg-boss and Graphile Worker can be disturbed.'),
+  notHandled: translatableText('The command adds it to its queue, but no traced worker runs it.'),
+  stopped: translatableText('The search was canceled or reached its limit of runs.'),
+};
+
+export interface PlacedSentence {
+  readonly message: string;
+  readonly place: SourceLocation | null;
+}
+
+export interface JobVerdict {
+  /** The queue, and the name of the job if it has one. */
+  readonly name: string;
+  readonly verdict: 'unsafe' | 'no failure' | 'not checked';
+  /** Null if it was checked. */
+  readonly reason: string | null;
+  readonly reasonCode?: UncheckedJob;
+  /** The effects that its attempts have repeated. */
+  readonly repeats: readonly PlacedSentence[];
+  /**
+   * If it is unsafe: the response that was lost, the effect that was repeated or skipped, and the assertion that has failed. If it was not
+   * checked, it can have the failure that the reason refers to.
+   */
+  readonly story: readonly PlacedSentence[];
+  /** If it is unsafe: the run that has confirmed that. */
+  readonly trace?: string;
+}
+
+export interface RetryReport extends GuardedRuns {
+  readonly version: 1;
+  readonly jobs: readonly JobVerdict[];
+  /** How often the command has run. */
+  readonly runs: number;
+  /** Set if the command has failed without an injection, which ends the search. `output` is its last part. */
+  readonly undisturbedFailure?: { readonly ending: string; readonly output: string };
+  readonly isCanceled: boolean;
+  /** Set if a trace could not be written: the reason. */
+  readonly unsaved?: string | undefined;
+}
