@@ -9,10 +9,13 @@ import { nameOfProject } from './project.ts';
 import type { ListedRun } from './readRun.ts';
 
 /** Keeps the files of two searches apart. */
-const randomPart = /-[\da-f]{6}(?=-(?:failing|passing|duplicated)$)/;
+const randomPart = /-[\da-f]{6}(?=-(?:failing|passing|duplicated|retried(?:-\d+)?)$)/;
 
 /** Of the trace of a run whose requests were duplicated. */
 export const duplicatedEnding = '-duplicated.ctrace';
+
+/** Of the trace of a job that is unsafe to run twice. Those of further jobs have a number before the extension. */
+export const retriedEnding = '-retried.ctrace';
 
 export function nameOfProgram(program: Program): string {
   return withProject(nameOfProject(program), program.name);
@@ -31,5 +34,5 @@ export function nameOfRun(run: ListedRun, title?: string): string {
 }
 
 export function isOfSearch({ file }: ListedRun): boolean {
-  return isTraceOfSearch(file) || file.endsWith(duplicatedEnding);
+  return isTraceOfSearch(file) || /-(?:duplicated|retried(?:-\d+)?)\.ctrace$/.test(file);
 }

@@ -12,7 +12,7 @@ export function retryParagraphs(report: RetryReport, linesAfter: (job: JobVerdic
   const withVerdict = (verdict: JobVerdict['verdict']): readonly JobVerdict[] => jobs.filter((job) => job.verdict === verdict);
   return [
     [headlineOf(report)],
-    undisturbedFailure?.output ? [{ text: undisturbedFailure.output, kind: 'error' }] : [],
+    (undisturbedFailure?.output ?? '').split('\n').map((text): Line => ({ text, kind: 'error' })),
     ...withVerdict('unsafe').map((job) => [...unsafeLines(job), ...linesAfter(job)]),
     ...withVerdict('no failure').map(passedLines),
     ...Array.from(Map.groupBy(withVerdict('not checked'), ({ reasonCode }) => reasonCode).values(), uncheckedLines),
@@ -23,7 +23,10 @@ export function retryParagraphs(report: RetryReport, linesAfter: (job: JobVerdic
 
 function headlineOf({ jobs, runs, undisturbedFailure }: RetryReport): Line {
   if (undisturbedFailure !== undefined)
-    return { text: t('No job was checked, because the command fails without an injection ({0}).', undisturbedFailure.ending), emphasis: 'bad' };
+    return {
+      text: t('No job was checked, because the command fails without an injection ({0}).', undisturbedFailure.ending),
+      emphasis: 'bad',
+    };
   if (jobs.length === 0) return { text: t('No job was checked, because the command ran none.'), emphasis: 'bad' };
 
   const countOf = (verdict: JobVerdict['verdict']): number => jobs.filter((job) => job.verdict === verdict).length;
@@ -39,9 +42,13 @@ function unsafeLines({ name, story }: JobVerdict): Paragraph {
   return [{ text: t('{0} is unsafe:', name), emphasis: 'heading' }, ...story.map((sentence) => lineOf(sentence, 'step'))];
 }
 
-function passedLines({ name, repeats }: JobVerdict): Paragraph {
-  if (repeats.length === 0) return [{ text: t('{0} had no failure. It repeated no recorded write, call or added job.', name) }];
-  const text = t('{0} had no failure. It repeated these effects, whose harm only your assertions can show:', name);
+function passedLines({ name, repeats, injections = 0 }: JobVerdict): Paragraph {
+  const result =
+    injections === 1
+      ? t('{0} had no failure after 1 injection.', name)
+      : t('{0} had no failure after {1} injections.', name, formatCount(injections));
+  if (repeats.length === 0) return [{ text: `${result} ${t('No recorded effect took place twice.')}` }];
+  const text = `${result} ${t('These effects took place twice, which only your assertions can judge:')}`;
   return [{ text }, ...repeats.map((sentence) => lineOf(sentence, 'item'))];
 }
 

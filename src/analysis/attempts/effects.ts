@@ -3,8 +3,6 @@
 // An **action** is a write to a database, a call of HTTP that may write, or a job that is added. It is an **effect** if it has taken
 // place: the write has changed a row and was committed, the call has got a status below 400, or the queue has accepted the job as new.
 
-import { callStartedAt } from '../activities/callStarts.ts';
-import { observationsOf } from '../observations.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { safeMethods } from '../../model/schedule/trials.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
@@ -13,11 +11,13 @@ import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { callStartedAt } from '../activities/callStarts.ts';
 import { commandOfSpan, endedAt, nameOf } from '../attribution/commandFacts.ts';
 import { sendsOfActivity } from '../attribution/handoffs.ts';
 import { workByOwner } from '../attribution/remoteWork.ts';
 import { accessesByCommand, hasWritten } from '../databases/rowAccesses.ts';
 import { sessionsOf } from '../databases/sessions/sessions.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Lines, linesOfSend, linesOfSpan, shapeOfSpan, textOfLine } from './effectLines.ts';
 
@@ -67,7 +67,8 @@ type Facts = Pick<Action, 'name' | 'command' | 'isEffect' | 'doneNs'>;
 function factsOfCommand(trace: Trace, command: Command): Facts | undefined {
   if (command.role !== 'write') return undefined;
   const commit = sessionsOf(trace).get(command)?.commit ?? null;
-  const hasChanged = accessesByCommand(trace).get(command)?.some(hasWritten) ?? command.content?.count !== 0;
+  // The count is unknown within `MULTI`, for example.
+  const hasChanged = command.content?.count !== 0 || accessesByCommand(trace).get(command)?.some(hasWritten) === true;
   // The verbs of Redis have no table beside them.
   const name = command.service === 'Redis' ? nameOf(trace, command) : nameOf(trace, command).slice(command.service.length + 1);
   return { name, command, isEffect: commit !== null && hasChanged, doneNs: commit === null ? Infinity : endedAt(trace, commit) };
@@ -85,7 +86,10 @@ function factsOfCall(trace: Trace, span: SpanIndex): Facts | undefined {
 const callAnswersOf = oncePerTrace(
   (trace) =>
     new Map(
-      observationsOf(trace, 'callAnswered').map(({ task, callNs, timeNs }) => [callStartedAt(trace, trace.tasks.thread[task], callNs), timeNs]),
+      observationsOf(trace, 'callAnswered').map(({ task, callNs, timeNs }) => [
+        callStartedAt(trace, trace.tasks.thread[task], callNs),
+        timeNs,
+      ]),
     ),
 );
 

@@ -1,5 +1,6 @@
 // Lists the kinds of jobs in the undisturbed run of `explore --retry`, each with what keeps the search from checking it.
 
+import type { Observation } from '../../model/facts/observations.ts';
 import type { UncheckedJob } from '../../model/schedule/retryReport.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { spanOfFact } from '../activities/taskActivities.ts';
@@ -13,10 +14,9 @@ export interface JobKind {
   readonly obstacle: UncheckedJob | undefined;
 }
 
-/** The messages of brokers count too, because they are delivered at least once. */
 export function listJobKinds(trace: Trace): readonly JobKind[] {
-  const deliveries = observationsOf(trace, 'handoffReceived').filter(({ handoff }) => handoff === 'job' || handoff === 'message');
-  const attempts = deliveries.map((fact) => spanOfFact(trace, fact)).filter((span) => span >= 0);
+  const deliveries = observationsOf(trace, 'handoffReceived').filter((fact) => spanOfFact(trace, fact) >= 0);
+  const attempts = deliveries.filter(canBeRepeated).map((fact) => spanOfFact(trace, fact));
   const handled = new Set(attempts.map((span) => trace.strings[trace.spans.name[span]]));
   const chosen = Map.groupBy(chosenJobsOf(trace), ({ job }) => job);
   const obstacleOf = (name: string): UncheckedJob | undefined => {
@@ -30,4 +30,9 @@ export function listJobKinds(trace: Trace): readonly JobKind[] {
     ...Array.from(handled, (name) => ({ name, obstacle: obstacleOf(name) })),
     ...Array.from(notHandled, (name): JobKind => ({ name, obstacle: 'notHandled' })),
   ];
+}
+
+/** Redis delivers a publication or an item of a list at most once. Only the entries of its streams have an id. */
+function canBeRepeated({ handoff, library, idKey }: Observation<'handoffReceived'>): boolean {
+  return handoff === 'job' || (handoff === 'message' && (library !== 'Redis' || idKey !== 0));
 }

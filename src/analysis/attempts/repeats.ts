@@ -1,22 +1,22 @@
 // Finds the effects of a job that a later attempt has repeated. That is a fact and no verdict, because correct jobs do it too.
 
-import type { Nanoseconds } from '../../model/units.ts';
-import { isUserTask } from '../../model/userCode.ts';
-import { endOfActivity } from '../activities/endOfActivity.ts';
-import { workByOwner } from '../attribution/remoteWork.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { factsAt, type SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
 import { nextAttemptOf, previousAttemptOf } from '../attribution/handoffs.ts';
+import { workByOwner } from '../attribution/remoteWork.ts';
 import { conflictOfCommands } from '../databases/conflicts.ts';
 import { accessesByCommand, canInsert } from '../databases/rowAccesses.ts';
 import { ownLineOf } from './effectLines.ts';
 import { type Action, effectsOf } from './effects.ts';
 
 export interface Repeat {
-  /** That of its effect. */
-  readonly key: string;
+  /** The later one. */
+  readonly effect: Action;
   readonly message: TranslatableText;
   readonly location: SourceLocation | null;
 }
@@ -52,7 +52,10 @@ export function endOfHandler(trace: Trace, attempt: SpanIndex): Nanoseconds {
   return handler === undefined ? trace.spans.startNs.at(attempt) : Math.min(endNs, trace.tasks.settledNs.at(handler) || endNs);
 }
 
-export function numberActions(attempts: readonly SpanIndex[], actionsIn: (attempt: SpanIndex) => readonly Action[]): readonly NumberedAction[] {
+export function numberActions(
+  attempts: readonly SpanIndex[],
+  actionsIn: (attempt: SpanIndex) => readonly Action[],
+): readonly NumberedAction[] {
   return attempts.flatMap((span, at) => actionsIn(span).map((action) => ({ action, attempt: at + 1 })));
 }
 
@@ -69,8 +72,8 @@ function findRepeat(trace: Trace, alike: readonly NumberedAction[]): Repeat | un
   for (const wanted of ['yes', 'perhaps'] as const)
     for (const later of latest) {
       const earlier = earliest.find((each) => each.attempt < later.attempt && compare(trace, each.action, later.action) === wanted);
-      const { key, lines } = later.action;
-      if (earlier !== undefined) return { key, message: describeRepeat(earlier, later, wanted), location: ownLineOf(trace, lines) };
+      if (earlier === undefined) continue;
+      return { effect: later.action, message: describeRepeat(earlier, later, wanted), location: ownLineOf(trace, later.action.lines) };
     }
   return undefined;
 }

@@ -129,9 +129,10 @@ const linksOf = oncePerTrace((trace) => {
   return { causes, handlers, previous, repeated };
 });
 
-/** Not every library numbers its attempts. */
+/** Not every library numbers its attempts, and Bull does not count one that has stalled. */
 function isFurtherAttempt({ spans }: Trace, { fact }: Receive, earlier: SpanIndex): boolean {
-  return fact.attempt > 1 || (fact.attempt === 0 && fact.idKey !== 0 && spans.outcome[earlier] === activityCode.retried);
+  if (fact.attempt > 1) return true;
+  return fact.idKey !== 0 && spans.outcome[earlier] === activityCode.retried;
 }
 
 /** Equal for the attempts of one job or message at one subscriber. Null if they can't be told from others. */

@@ -1,4 +1,4 @@
-// The command Find a Failure: decides whether to search the schedules of a program or the faults of a cluster, or to duplicate requests.
+// The command Find a Failure: decides whether to search the schedules of a program or the faults of a cluster, or to repeat requests or jobs.
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
@@ -6,7 +6,6 @@ import { isSimulated } from '../../model/stored/machine.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import { valuesOf } from '../choices.ts';
 import { hasSavedCluster, isWholeSystem } from '../clusters/pickCluster.ts';
-import { duplicateRequests } from '../duplicates/duplicateRequests.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { SearchDependencies } from '../explore/resultView.ts';
 import { searchProgram, searchTest, searchWholeFile } from '../explore/searchSchedules.ts';
@@ -25,9 +24,7 @@ import { traceFileOf } from '../runs/traceFileOf.ts';
 import { appOf } from '../subproject.ts';
 import { needsRunner, programOfSource, testOfTarget } from '../tests/testAtCursor.ts';
 import { findWorkspaceFile } from '../workspaceFile.ts';
-
-/** `none`: the program is a server that does not end. */
-type UsualSearch = 'schedules' | 'faults' | 'none';
+import { offerRepetitions, repetitions, type UsualSearch } from './offerRepetitions.ts';
 
 /**
  * @param target - a run, a source file, a test, or `cluster`. Without one, the active editor or else the run in the panel
@@ -69,22 +66,21 @@ async function searchCluster(dependencies: SearchDependencies, trace: vscode.Uri
 
 async function searchTestFile(dependencies: SearchDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
   const isWholeFile = detail !== undefined && typeof detail !== 'number';
-  const search = (await showsSerialWritesOf(file, dependencies)) ? await offerDuplicates('schedules') : 'schedules';
+  const search = await offerRepetitions('schedules', await overviewOfFile(file, dependencies));
   if (search === undefined) return;
   if (search === 'schedules') return isWholeFile ? searchWholeFile(dependencies, file) : searchTest(dependencies, file, detail);
 
   const dist = dependencies.context.asAbsolutePath('dist');
   const program = isWholeFile ? await programOfSource(dist, file) : (await testOfTarget(dist, file, detail))?.program;
-  if (program !== undefined) await duplicateRequests(dependencies, program);
+  if (program !== undefined) await repetitions[search](dependencies, program);
 }
 
-/** Whether the command of the run in the panel names this file, and its requests wrote to a database one after another. */
-async function showsSerialWritesOf(file: vscode.Uri, { panel, traces }: RunDependencies): Promise<boolean> {
+/** That of the run in the panel, if its command names this file. */
+async function overviewOfFile(file: vscode.Uri, { panel, traces }: RunDependencies): Promise<Overview | null> {
   const { trace } = panel;
   const program = programOfTrace(trace);
   const isOfFile = program?.args.some((word) => resolve(program.cwd, word) === pathOf(file));
-  if (trace === null || !isOfFile) return false;
-  return (await readOverview(traces, trace))?.hasSerialWrites === true;
+  return trace === null || !isOfFile ? null : readOverview(traces, trace);
 }
 
 async function searchRun(dependencies: SearchDependencies, trace: vscode.Uri): Promise<void> {
@@ -95,14 +91,14 @@ async function searchRun(dependencies: SearchDependencies, trace: vscode.Uri): P
 
   const overview = await readOverview(dependencies.traces, trace);
   const usual = await usualSearchOf(program, overview, dependencies);
-  const search = overview?.hasSerialWrites ? await offerDuplicates(usual) : usual;
+  const search = await offerRepetitions(usual, overview);
   if (search === undefined) return;
   if (search === 'faults') return searchCluster(dependencies, trace);
   if (search === 'none') return explainServer(program);
 
   const confirmed = await programToRepeat(run);
   if (confirmed === null) return;
-  await (search === 'duplicates' ? duplicateRequests(dependencies, confirmed) : searchProgram(dependencies, confirmed));
+  await (search === 'schedules' ? searchProgram(dependencies, confirmed) : repetitions[search](dependencies, confirmed));
 }
 
 async function usualSearchOf(program: Program, overview: Overview | null, dependencies: RunDependencies): Promise<UsualSearch> {
@@ -111,22 +107,6 @@ async function usualSearchOf(program: Program, overview: Overview | null, depend
   if (hasNodes(overview) || hasInstances(program, dependencies)) return 'faults';
   if (!(await waitsForRequests(program, overview))) return 'schedules';
   return hasSavedCluster(program) ? 'faults' : 'none';
-}
-
-/** Resolves to undefined if the user cancels. Duplicating asks for itself before it starts. */
-async function offerDuplicates(usual: UsualSearch): Promise<UsualSearch | 'duplicates' | undefined> {
-  if (usual === 'none') return 'duplicates';
-  const duplicates = {
-    search: 'duplicates' as const,
-    label: vscode.l10n.t('Duplicate Requests…'),
-    detail: vscode.l10n.t('Sends two concurrent copies of each request that may write data, as a double click does'),
-  };
-  const other = {
-    search: usual,
-    label: usual === 'faults' ? vscode.l10n.t('Try Faults') : vscode.l10n.t('Try Other Orders of Timers and I/O'),
-  };
-  const placeHolder = vscode.l10n.t('Requests wrote to a database one after another, so this run could not show their races');
-  return (await vscode.window.showQuickPick([duplicates, other], { placeHolder }))?.search;
 }
 
 function hasNodes(overview: Overview | null): boolean {

@@ -35,7 +35,9 @@ export const uncheckedJobs: Readonly<Record<UncheckedJob, TranslatableText>> = {
     'The command failed after an injection, but no recorded write, call or added job was repeated or skipped. A test may count the calls of a mock.',
   ),
   onlyTogether: translatableText('The command failed with all injections together, but with none of them alone.'),
-  notRepeated: translatableText('The command ended before the job had run twice.'),
+  notRepeated: translatableText(
+    'The job did not run twice. The command may have ended before that, or the queue may have a new name in each run.',
+  ),
   onlyOnce: translatableText('With its settings, its library never runs it twice.'),
   library: translatableText('Only the jobs of BullMQ, Bull, pg-boss and Graphile Worker can be disturbed.'),
   notHandled: translatableText('The command adds it to its queue, but no traced worker runs it.'),
@@ -54,6 +56,8 @@ export interface JobVerdict {
   /** Null if it was checked. */
   readonly reason: string | null;
   readonly reasonCode?: UncheckedJob;
+  /** If it had no failure: how many injections it got. */
+  readonly injections?: number;
   /** The effects that its attempts have repeated. */
   readonly repeats: readonly PlacedSentence[];
   /**
@@ -76,3 +80,5 @@ export interface RetryReport extends GuardedRuns {
   /** Set if a trace could not be written: the reason. */
   readonly unsaved?: string | undefined;
 }
+
+export const defaultRetryRuns = 50;

@@ -11,12 +11,14 @@ import { join } from 'node:path';
 const worker = `const events = new (require('node:events'))();
 const timers = require('node:timers/promises');
 let lastId = 0;
+exports.errors = [];
 async function run(job, task, payload) {
   await timers.setImmediate();
   try {
     await task(payload);
     events.emit('job:success', { job });
   } catch (error) {
+    exports.errors.push(error);
     events.emit('job:error', { job, error });
     if (job.attempts < job.max_attempts) await run({ ...job, attempts: job.attempts + 1 }, task, payload);
   }
@@ -34,10 +36,14 @@ mkdirSync(join(library, 'dist'), { recursive: true });
 writeFileSync(join(library, 'package.json'), '{ "version": "0.18.0" }');
 writeFileSync(join(library, 'dist/worker.js'), worker);
 
+const queue = createRequire(import.meta.url)(join(library, 'dist/worker.js'));
+rmSync(folder, { recursive: true });
+
 /** Resolves after the last attempt. With `deadlineMs`, the job is delivered again after that time. */
 export const runJob: <Payload>(name: string, handler: (payload: Payload) => Promise<void>, payload: Payload, options?: object) => Promise<unknown> =
-  createRequire(import.meta.url)(join(library, 'dist/worker.js')).runJob;
-rmSync(folder, { recursive: true });
+  queue.runJob;
+/** Those that the queue has got from handlers. */
+export const errors: unknown[] = queue.errors;
 
 /** The paths of the requests that the API has accepted. It ignores a repeated idempotency key. */
 export const accepted: string[] = [];

@@ -18,9 +18,9 @@ it.each([
   expect(() => parseToolInput('record', json)).toThrow(message);
 });
 
-it('offers no way to duplicate requests, which repeats real actions', () => {
+it('offers no way to duplicate requests or jobs, which repeats real actions', () => {
   expect(JSON.stringify(agentTools)).not.toMatch(/duplicat/i);
-  for (const key of ['duplicate', 'allow'])
+  for (const key of ['duplicate', 'retry', 'allow'])
     expect(() => parseToolInput('explore', `{"command":["app.js"],"${key}":true}`)).toThrow(`unknown parameter "${key}"`);
 });
 

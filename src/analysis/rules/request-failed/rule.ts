@@ -1,6 +1,5 @@
 // The rule `request-failed`: requests that got a status of 500 or above or lost their response to an error, and failed operations, jobs and handlers.
 
-import { describeRetries } from './retries.ts';
 import { activityCode, spanCode } from '../../../model/codes.ts';
 import { droppedErrorsNote } from '../../../model/kinds/errorSteps.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
@@ -18,6 +17,7 @@ import { findFailedCalls } from './failedCalls.ts';
 import { type Failure, findFailures } from './failures.ts';
 import { type Alike, groupAlike, withoutIds } from './groupAlike.ts';
 import { printedLineOf } from './printedStack.ts';
+import { describeRetries } from './retries.ts';
 import { handlerOf, otherFailuresOf, senderOfStatus } from './unknownError.ts';
 
 export const requestFailed: Rule = {
@@ -96,7 +96,9 @@ function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<F
   const [first] = alike;
   const { error } = first;
   const later = laterFailures(alike, callers);
-  const retries = describeRetries(trace, [...alike, ...later]);
+  const ownRetries = describeRetries(trace, alike);
+  const callersRetries = ownRetries === null ? describeRetries(trace, later) : null;
+  const retries = ownRetries ?? callersRetries;
   return {
     id,
     severity: unexpected.length > 0 ? 'warning' : 'information',
@@ -111,10 +113,11 @@ function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<F
     ...(error === null ? { suggestion: howToFindError(trace, first.span) } : { errorSteps: deedsOfError(trace, error) }),
     ...(retries !== null && { suggestion: retries.suggestion }),
     related: [
+      ...(ownRetries?.related ?? []),
       ...(error === null ? otherFailuresOf(trace, first.span) : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
       ...describeFailedCall(first),
       ...describeCallers(trace, later),
-      ...(retries?.related ?? []),
+      ...(callersRetries?.related ?? []),
     ],
   };
 }

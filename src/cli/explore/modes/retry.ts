@@ -2,7 +2,7 @@
 
 import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
 import { quoteForShell } from '../../../host/system/quoteForShell.ts';
-import type { JobVerdict } from '../../../model/schedule/retryReport.ts';
+import { defaultRetryRuns, type JobVerdict } from '../../../model/schedule/retryReport.ts';
 import type { Paragraph } from '../../../report/reportLines.ts';
 import { retryParagraphs } from '../../../report/retrySearch.ts';
 import { exitCodes } from '../../exitCodes.ts';
@@ -18,8 +18,6 @@ import { readCount, readMs } from '../optionValues.ts';
 import { type RetryResult, searchRetries } from '../retries/searchRetries.ts';
 import { commonOptions, readFailsOnDoubt } from '../searchOptions.ts';
 
-const defaultRuns = 50;
-
 const help = `Usage: trace-concurrency explore --retry [options] -- command [args…]
 
 Finds jobs that are unsafe to run twice. The command must pass. It then runs
@@ -31,7 +29,7 @@ payments, run many times. Supports BullMQ, Bull, pg-boss and Graphile Worker.
   trace-concurrency explore --retry -- npm test
 
 Options (must come before the command)
-  --runs N         Run the command at most N times. Default: ${defaultRuns}
+  --runs N         Run the command at most N times. Default: ${defaultRetryRuns}
   --reset COMMAND  Restore your data with this shell command before each run
   --start COMMAND  Also start this server or worker, as for "run"
   --allow NAME     Let the program reach this host, or start this program.
@@ -55,7 +53,7 @@ export const retryMode: Subcommand = {
 
 async function exploreRetries(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const failsOnDoubt = readFailsOnDoubt(parsed);
-  const maxRuns = readCount(parsed, 'runs') ?? defaultRuns;
+  const maxRuns = readCount(parsed, 'runs') ?? defaultRetryRuns;
   const request = { ...readGuardedRequest(parsed), maxRuns, limitMs: readMs(parsed, 'timeout'), onRun: printNotice };
 
   const signal = await watchCancelation();

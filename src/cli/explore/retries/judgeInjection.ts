@@ -1,9 +1,9 @@
 // Decides whether a failed run shows that its one injection has done harm.
 
-import { endOfHandler } from '../../../analysis/attempts/repeats.ts';
 import { ownLineOf } from '../../../analysis/attempts/effectLines.ts';
 import { type Change, findChange, takesExpiringLock } from '../../../analysis/attempts/findChange.ts';
 import { type ChosenJob, describeInjection, type RecordedInjection } from '../../../analysis/attempts/injections.ts';
+import { endOfHandler } from '../../../analysis/attempts/repeats.ts';
 import { outcomeOfAttempt } from '../../../analysis/attribution/attempts.ts';
 import { handlerOf } from '../../../analysis/rules/request-failed/unknownError.ts';
 import type { Injection } from '../../../model/schedule/retries.ts';
@@ -29,10 +29,14 @@ export interface Doubt {
   readonly failure?: PlacedSentence | undefined;
 }
 
+const maxNames = 3;
+
 export function judgeInjection(run: RetryRun, injection: Injection, undisturbed: RetryRun): Harm | Doubt {
   const all = findAssertions(run);
   const doubt = (reason: UncheckedJob): Doubt => ({ kind: 'doubt', reason, failure: all[0] });
-  const [job, usualJob] = [run, undisturbed].map(({ jobs }) => jobs.find(({ job, test }) => job === injection.job && test === injection.test));
+  const [job, usualJob] = [run, undisturbed].map(({ jobs }) =>
+    jobs.find(({ job, test }) => job === injection.job && test === injection.test),
+  );
   if (job?.injections[0] === undefined || usualJob === undefined) return doubt('unconfirmed');
 
   const later = all.filter(({ atNs }) => endOfJob(run.trace, job) <= atNs);
@@ -60,8 +64,11 @@ function describeLoss(trace: Trace, { attempts }: ChosenJob, injection: Recorded
   return { message: translateText(describeInjection(injection)), place };
 }
 
-function describeChange({ kind, effect, trace }: Change, { attempts }: ChosenJob): PlacedSentence {
-  const ofRetry = attempts.length > 1 ? translatableText('Its retry repeated {0}.', effect.name) : translatableText('It then repeated {0}.', effect.name);
-  const text = kind === 'repeated' ? ofRetry : translatableText('Its retry skipped {0}, which takes place in an undisturbed run.', effect.name);
-  return { message: translateText(text), place: ownLineOf(trace, effect.lines) };
+function describeChange({ kind, effects, trace }: Change, { attempts }: ChosenJob): PlacedSentence {
+  const names = [...new Set(effects.map(({ name }) => translateText(translatableText('{0}', name))))];
+  const shown = names.length > maxNames ? [...names.slice(0, maxNames - 1), `${names.length - maxNames + 1} more effects`] : names;
+  const list = new Intl.ListFormat('en').format(shown);
+  const place = ownLineOf(trace, effects[0]!.lines);
+  if (kind === 'skipped') return { message: `Its retry skipped ${list}, unlike an undisturbed run.`, place };
+  return { message: attempts.length > 1 ? `Its retry repeated ${list}.` : `It then repeated ${list}.`, place };
 }

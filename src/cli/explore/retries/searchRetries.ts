@@ -1,11 +1,12 @@
 // The search of `explore --retry`: runs the command undisturbed, sweeps all jobs, and gives each kind its verdict.
 
-import { findRepeats } from '../../../analysis/attempts/repeats.ts';
 import { listJobKinds } from '../../../analysis/attempts/jobKinds.ts';
+import { findRepeats } from '../../../analysis/attempts/repeats.ts';
 import { shownOutput } from '../../../explore/run.ts';
 import { prepareOutputPath, saveTrace } from '../../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
 import { type JobVerdict, type PlacedSentence, type RetryReport, uncheckedJobs } from '../../../model/schedule/retryReport.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
 import { translateText } from '../../../text/translate.ts';
 import { type ReportedFinding, reportFindings } from '../../check/checkReport.ts';
 import type { Installation } from '../../installation.ts';
@@ -39,7 +40,9 @@ export async function searchRetries(request: RetryRequest, { preload, scheduler 
       jobs: verdicts.jobs,
       findings: verdicts.findings,
       runs: runs.count,
-      ...(!hasPassed && { undisturbedFailure: { ending: `it ${describeEnding(undisturbed)}`, output: shownOutput(undisturbed.output, keptOutput) } }),
+      ...(!hasPassed && {
+        undisturbedFailure: { ending: `it ${describeEnding(undisturbed)}`, output: shownOutput(undisturbed.output, keptOutput) },
+      }),
       ...reportGuardedRuns(command, request),
       isCanceled: request.signal.aborted,
       unsaved: verdicts.saving.problem,
@@ -72,7 +75,7 @@ class Verdicts {
   add(name: string, judgement: Judgement): void {
     if (judgement.kind === 'doubt') this.jobs.push(uncheckedVerdict(name, judgement));
     else if (judgement.kind === 'harm') this.#addUnsafe(name, judgement, judgement.run);
-    else this.jobs.push({ name, verdict: 'no failure', reason: null, repeats: listRepeats(name, judgement.run), story: [] });
+    else this.jobs.push(passedVerdict(name, judgement.run));
   }
 
   #addUnsafe(name: string, { lost, change, assertions }: Harm, run: RetryRun): void {
@@ -89,18 +92,23 @@ class Verdicts {
   }
 }
 
+function passedVerdict(name: string, run: RetryRun): JobVerdict {
+  const injections = run.jobs.flatMap((each) => (each.job === name ? each.injections : [])).length;
+  return { name, verdict: 'no failure', reason: null, injections, repeats: listRepeats(name, run), story: [] };
+}
+
 function uncheckedVerdict(name: string, { reason, failure }: Doubt): JobVerdict {
   const story = failure === undefined ? [] : [sentenceOf(failure)];
   return { name, verdict: 'not checked', reason: translateText(uncheckedJobs[reason]), reasonCode: reason, repeats: [], story };
 }
 
 function sentenceOf({ message, place }: PlacedSentence): PlacedSentence {
-  return { message, place };
+  return { message: message.replaceAll(/\s+/g, ' ').trim(), place };
 }
 
 /** Each effect once, although several tests can run the job. */
 function listRepeats(name: string, { trace, jobs }: RetryRun): readonly PlacedSentence[] {
   const repeats = jobs.filter(({ job }) => job === name).flatMap(({ attempts }) => findRepeats(trace, attempts));
-  const firsts = Array.from(Map.groupBy(repeats, ({ key }) => key).values(), ([first]) => first!);
-  return firsts.map(({ message, location }) => ({ message: `${translateText(message)}.`, place: location }));
+  const firsts = Array.from(Map.groupBy(repeats, ({ effect }) => effect.key).values(), ([first]) => first!);
+  return firsts.map(({ effect, location }) => ({ message: translateText(translatableText('{0}', effect.name)), place: location }));
 }

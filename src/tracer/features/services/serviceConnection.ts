@@ -153,10 +153,9 @@ export class ServiceConnection implements Conversation {
   }
 
   #followWrites({ statement, error, isInTransaction, onEffect }: SentCommand): void {
-    if (onEffect !== undefined && error === '') {
-      this.#hasWritten ||= statement!.role === 'write';
-      if (this.#hasWritten && !isInTransaction) onEffect(statement!.name);
-    }
+    // Within `MULTI`, the answer of a write does not say whether it will succeed.
+    this.#hasWritten ||= onEffect !== undefined && statement!.role === 'write' && !error;
+    if (this.#hasWritten && !isInTransaction && error === '') onEffect?.(statement!.name);
     this.#hasWritten &&= isInTransaction;
   }
 

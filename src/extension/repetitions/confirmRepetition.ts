@@ -1,32 +1,44 @@
-// Says what duplicating requests does, and asks. Neither the answer nor the allowed hosts are stored.
+// Says what a search repeats, and asks. Neither the answer nor the allowed hosts are stored.
 
 import * as vscode from 'vscode';
 import { resetOptions } from '../explore/realServers.ts';
 import type { Program } from '../program.ts';
-import { nameOfProgram } from '../runName.ts';
+
+export interface Repetition {
+  readonly question: string;
+  /** The label of the button that agrees. */
+  readonly start: string;
+  /** What is repeated, and how often. */
+  readonly effect: string;
+  /** What the user's reset command does for this search. */
+  readonly reset: string;
+}
 
 /** Resolves to the hosts that the program may reach, or to null if the user declines. */
-export async function confirmDuplication(program: Program, proposedHosts: readonly string[]): Promise<readonly string[] | null> {
-  const question = vscode.l10n.t('Run {0} and send each request that may write data three times?', nameOfProgram(program));
-  const start = vscode.l10n.t('Duplicate Requests');
+export async function confirmRepetition(
+  program: Program,
+  repetition: Repetition,
+  proposedHosts: readonly string[],
+): Promise<readonly string[] | null> {
+  const { question, start } = repetition;
   const allow = vscode.l10n.t('Allow Hosts or Programs…');
   // Enter chooses the first button.
   const buttons = [vscode.l10n.t('Don’t Run'), start, allow];
   for (let hosts = proposedHosts; ; hosts = (await enterHosts(hosts)) ?? hosts) {
-    const choice = await vscode.window.showWarningMessage(question, { modal: true, detail: consequencesOf(program, hosts) }, ...buttons);
+    const choice = await vscode.window.showWarningMessage(
+      question,
+      { modal: true, detail: consequencesOf(program, repetition, hosts) },
+      ...buttons,
+    );
     if (choice !== allow) return choice === start ? hosts : null;
   }
 }
 
-function consequencesOf(program: Program, hosts: readonly string[]): string {
+function consequencesOf(program: Program, { effect, reset }: Repetition, hosts: readonly string[]): string {
   const hasReset = resetOptions(program).length > 0;
   return [
-    vscode.l10n.t(
-      'The server receives two concurrent copies of each such request, and then a third. This repeats real actions, such as payments and emails.',
-    ),
-    hasReset
-      ? vscode.l10n.t('Your reset command runs first. Nothing undoes the writes afterwards.')
-      : vscode.l10n.t('Nothing undoes the writes to your database.'),
+    effect,
+    hasReset ? reset : vscode.l10n.t('Nothing undoes the writes to your database.'),
     hosts.length === 0
       ? vscode.l10n.t('The program can reach only this machine, and can start only Node.js.')
       : vscode.l10n.t('Apart from this machine and Node.js, the program can use these hosts and programs: {0}.', hosts.join(', ')),

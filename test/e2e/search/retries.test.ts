@@ -1,0 +1,122 @@
+// `explore --retry` on a stand-in for a queue. integration/brokers/retries has the real libraries and databases.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { launchHere } from '../support/launchHere.ts';
+import { programs } from '../support/runs.ts';
+
+const imports = `import assert from 'node:assert'; import fs from 'node:fs'; import { test } from 'node:test'; import { accepted, api, errors, runJob } from './jobs.ts';
+async function post(path, headers) { await fetch(api + path, { method: 'POST', headers }); } await post('/start'); accepted.length = 0;`;
+
+/** The source starts in line 3. */
+async function search(source: string, ...options: string[]) {
+  const cwd = makeFolder({ 'app.mjs': `${imports}\n${source}`, 'jobs.ts': readFileSync(join(programs, 'locks/jobs.ts'), 'utf8') });
+  const { stdout, stderr, code } = await launchHere(cwd, ['explore', '--retry', ...options, 'app.mjs']);
+  return { cwd, stdout, stderr, code };
+}
+
+async function verdictsOf(source: string, ...options: string[]) {
+  const { stdout, code, cwd } = await search(source, '--json', ...options);
+  const report = JSON.parse(stdout);
+  const verdicts = Object.fromEntries(report.jobs.map(({ name, verdict, reasonCode }) => [name, reasonCode ?? verdict]));
+  return { cwd, report, verdicts, code };
+}
+
+const linesOf = (sentences) => sentences.map(({ message, place }) => `${place.line}: ${message.replaceAll(/127[\d.:]+/g, '')}`);
+
+const charge = `async function charge() {
+  await post('/reserve', { 'idempotency-key': 'order 7' });
+  await post('/charge');
+}`;
+const chargeOnce = "assert.deepEqual(accepted, ['/reserve', '/charge'], 'charged twice');";
+
+it('names the lost response, the repeated effect and the assertion, and keeps the trace of both attempts', async () => {
+  const { cwd, report, verdicts, code } = await verdictsOf(`${charge}
+async function ship() { await post('/ship', { 'idempotency-key': 'parcel 7' }); }
+await test('charges', async () => { await runJob('charge', charge); ${chargeOnce} });
+await test('ships', async () => { await runJob('ship', ship); assert.equal(accepted.filter((path) => path === '/ship').length, 1); });`);
+  expect({ verdicts, code }).toEqual({ verdicts: { charge: 'unsafe', ship: 'no failure' }, code: 1 });
+  const [unsafe, passed] = report.jobs;
+  expect(linesOf(unsafe.story)).toEqual([
+    '5: The job charge lost the response to POST /charge, which had taken effect.',
+    '5: Its retry repeated POST /charge.',
+    expect.stringMatching(/^8: Test "charges" failed: charged twice/),
+  ]);
+  expect(linesOf(passed.repeats)).toEqual(['7: POST /ship']);
+  expect(report.findings).toMatchObject([{ rule: 'repeated-job', severity: 'error', place: { line: 5 } }]);
+
+  const { findings } = JSON.parse((await launchHere(cwd, ['check', '--json', unsafe.trace])).stdout);
+  expect(findings.map(({ rule, evidence }) => [rule, evidence.length])).toEqual([
+    ['repeated-job', 2],
+    ['test-failed', 1],
+  ]);
+});
+
+it('finds the effect that a retry skips, because the lost response has run a finally block', async () => {
+  const { report } = await verdictsOf(`let isDone = false;
+async function welcome() {
+  if (isDone) return;
+  try { await post('/account'); } finally { isDone = true; }
+  await post('/mail');
+}
+await runJob('welcome', welcome);
+if (!accepted.includes('/mail')) { console.log('no mail'); process.exitCode = 1; }`);
+  expect(linesOf(report.jobs[0].story).slice(1)).toEqual([
+    '7: Its retry skipped POST /mail, unlike an undisturbed run.',
+    '10: The command exited with 1, and its last output was “no mail”.',
+  ]);
+});
+
+it('says what it will repeat, needs two runs for a correct job, and never calls it safe', async () => {
+  const { stdout, stderr, code } = await search("await runJob('mail', async () => { await post('/mail'); });");
+  expect(stderr).toMatch(/runs up to 50 times.*real actions.*only this machine/s);
+  expect(stdout).toMatch(/Runs: 2\..*mail had no failure after 2 injections.*POST \S+\/mail/s);
+  expect(stdout).not.toMatch(/\bsafe/);
+  expect(code).toBe(0);
+});
+
+it('disturbs the first job of a kind in each test', async () => {
+  const twoJobs = "async () => { for (const _ of [1, 2]) await runJob('note', async () => {}); }";
+  const { report } = await verdictsOf(`await test('a', ${twoJobs}); await test('b', ${twoJobs});`);
+  expect(report.jobs).toMatchObject([{ verdict: 'no failure', injections: 2 }]);
+});
+
+it.each([
+  ['onlyOnce', `${charge} await runJob('job', charge, 1, { attempts: 1 }); ${chargeOnce}`],
+  ['noChange', "let calls = 0; await runJob('job', async () => { calls++; }); assert.equal(calls, 1);"],
+  ['timeout', `${charge} await runJob('job', charge); if (accepted.length > 2) throw new Error('Timed out waiting for the charge');`],
+  ['onlyTogether', `${charge} await runJob('job', charge); assert.ok(accepted.length < 4);`],
+  // Only the retry of the library emits an error.
+  ['unconfirmed', `${charge} await runJob('job', charge); if (errors.length === 0) ${chargeOnce}`],
+])('gives no verdict, but the reason %s', async (reason, source) => {
+  const { verdicts, code } = await verdictsOf(source);
+  expect({ verdicts, code }).toEqual({ verdicts: { job: reason }, code: 2 });
+});
+
+it('accuses no job if the command then fails by itself, unless a reset restores its data before each run', async () => {
+  const folder = makeFolder({
+    'reset.cjs': "fs = require('fs'); fs.rmSync(__dirname + '/dirty', { force: true }); fs.appendFileSync(__dirname + '/resets', '.');",
+  });
+  const dirty = JSON.stringify(join(folder, 'dirty'));
+  const source = `${charge} await runJob('job', charge);
+if (accepted.length > 2) fs.writeFileSync(${dirty}, '');
+assert.ok(!fs.existsSync(${dirty}));`;
+  expect((await verdictsOf(source)).verdicts).toEqual({ job: 'failsUndisturbed' });
+
+  const { verdicts, report } = await verdictsOf(source, '--reset', `node "${join(folder, 'reset.cjs')}"`);
+  expect(verdicts).toEqual({ job: 'unsafe' });
+  expect(readFileSync(join(folder, 'resets'), 'utf8')).toHaveLength(report.runs);
+});
+
+it('stops at its limit of runs', async () => {
+  const { verdicts, report } = await verdictsOf(`${charge} await runJob('job', charge); ${chargeOnce}`, '--runs=2');
+  expect({ verdicts, runs: report.runs }).toEqual({ verdicts: { job: 'stopped' }, runs: 2 });
+});
+
+it('checks nothing if the command fails without an injection', async () => {
+  const { stdout, code } = await search("await runJob('job', async () => {}); console.log('broken'); process.exitCode = 3;");
+  expect(stdout).toMatch(/fails without an injection \(it exited with 3\).*broken/s);
+  expect(code).toBe(2);
+});

@@ -1,0 +1,72 @@
+// `explore --retry` with each supported library, Postgres and Redis.
+
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { launchHere } from '../../e2e/support/launchHere.ts';
+import { root } from '../../e2e/support/runs.ts';
+import { Brokers, hasBrokers } from '../../support/brokerServers.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+
+const cwd = join(root, 'test/packages/brokers/programs/retries');
+const linesOf = (sentences) => sentences.map(({ message, place }) => `${place.line}: ${message}`);
+
+describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => {
+  const brokers = new Brokers();
+  afterAll(() => brokers.stop());
+
+  async function launch(command: readonly string[], args: readonly string[]) {
+    const environments = await Promise.all([brokers.environmentWith('redis'), brokers.environmentWith('postgres')]);
+    const env = { PORTS: JSON.stringify(Object.assign({}, ...environments.map(({ PORTS }) => JSON.parse(PORTS)))) };
+    const out = join(makeFolder(), 'run.ctrace');
+    return { out, ...(await launchHere(cwd, [...command, '--out', out, 'points.mjs', ...args], { env })) };
+  }
+
+  async function search(...args: string[]) {
+    const { stdout, stderr } = await launch(['explore', '--retry', '--json', '--in-place'], args);
+    const { jobs } = JSON.parse(stdout);
+    expect(jobs, stdout + stderr).toHaveLength(1);
+    return jobs[0];
+  }
+
+  it.each(['bullmq', 'bull', 'pgBoss', 'graphileWorker'])('confirms a lost response with the retry of %s', async (library) => {
+    expect(linesOf((await search(library, 'adding')).story)).toEqual([
+      expect.stringMatching(/^19: The job points\S* lost the response to UPDATE points, which had taken effect\.$/),
+      '19: Its retry repeated UPDATE points.',
+      expect.stringMatching(/^52: .*AssertionError/),
+    ]);
+  });
+
+  it.each(['bullmq', 'bull'])('lets a job without retries stall in %s', async (library) => {
+    expect(linesOf((await search(library, 'adding', '1')).story).slice(0, 2)).toEqual([
+      expect.stringMatching(/succeeded, but its queue did not get that result/),
+      '19: Its retry repeated UPDATE points and Redis SET.',
+    ]);
+  });
+
+  it('does not repeat a job that pg-boss never would', async () => {
+    expect(await search('pgBoss', 'adding', '1')).toMatchObject({ verdict: 'not checked', reasonCode: 'onlyOnce' });
+  });
+
+  it('loses only the response to the commit of a transaction', async () => {
+    expect(await search('bullmq', 'guarded')).toMatchObject({ verdict: 'no failure', injections: 2, repeats: [] });
+  });
+
+  it('loses the response to a transaction of Redis', async () => {
+    expect(linesOf((await search('bullmq', 'taking')).story)[1]).toBe('39: Its retry skipped UPDATE points, unlike an undisturbed run.');
+  });
+
+  it('accuses no job whose retry has outrun its lock', async () => {
+    expect(await search('bullmq', 'locked')).toMatchObject({ verdict: 'not checked', reasonCode: 'lock' });
+  });
+
+  it('says in a plain run what a retry has repeated, and that it has failed on its own row', async () => {
+    const { out } = await launch(['run', '--level=full'], ['bullmq', 'poisoned']);
+    const { findings } = JSON.parse((await launchHere(cwd, ['check', '--json', out])).stdout);
+    const failure = findings.find(({ rule }) => rule === 'request-failed');
+    expect(failure.severity).toBe('warning');
+    expect(linesOf(failure.related).slice(0, 2)).toEqual([
+      '43: Attempt 3 failed on the row that attempt 1 had committed with INSERT grants',
+      '42: Attempt 2 repeated UPDATE points, which attempt 1 had committed',
+    ]);
+  });
+});
