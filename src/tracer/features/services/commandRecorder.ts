@@ -1,10 +1,9 @@
 // Decides which commands of services are recorded, and writes their records.
 
-import type { EffectListener } from '../../../model/schedule/retries.ts';
-import { findInjector } from '../../sources/injector.ts';
 import { codeIn } from '../../../model/facts/fields.ts';
 import { observationTypes } from '../../../model/facts/observations.ts';
 import { type CommandStep, commandRoles, commandSteps, type Service, services } from '../../../model/kinds/serviceKinds.ts';
+import type { EffectListener } from '../../../model/schedule/retries.ts';
 import { minBlockedNs } from '../../../model/trace/commands.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
@@ -93,12 +92,6 @@ export class CommandRecorder {
   get contents(): ContentRecorder | undefined {
     this.#contents ??= contentsOf(this.#tracer);
     return this.#contents;
-  }
-
-  /** To be called during the write. */
-  startEffect(statement: Statement | null): EffectListener | undefined {
-    const injector = findInjector(this.#tracer.contract);
-    return statement?.role === 'write' || statement?.role === 'commit' ? injector?.startEffect() : undefined;
   }
 
   /** To be called during the write, after a reading of the clock. */

@@ -3,6 +3,7 @@
 import type { Socket } from 'node:net';
 import { apply } from '../../base/intrinsics.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
+import { findInjector } from '../../sources/injector.ts';
 import { observeReads } from '../../sources/socketReads.ts';
 import { connectTimeOf } from '../../sources/sockets.ts';
 import { HandleStamp } from '../messages/handleStamp.ts';
@@ -145,7 +146,7 @@ class Services {
       const name = read?.name || `${protocol.service} ${kind}`;
       links.record(kind, role, stream.endpoint, offset, apply(links.keyOf, links, parts), name, role === 'put' ? read?.values : '');
     };
-    const parts = { recorder, commands: this.#commands, link };
+    const parts = { recorder, commands: this.#commands, injector: findInjector(this.#parts.contract), link };
     const connection = new ServiceConnection(parts, protocol, ++this.#connections, key.slice(key.indexOf('>') + 1));
     recorder.now();
     if (recorder.hasFullDetail)

@@ -2,6 +2,7 @@
 
 import type { LinkKind, LinkRole } from '../../../model/kinds/linkKinds.ts';
 import type { CommandStep } from '../../../model/kinds/serviceKinds.ts';
+import type { Injector } from '../../../model/schedule/retries.ts';
 import { fail } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type Address, type CommandRecorder, type SentCommand, slowNs } from './commandRecorder.ts';
@@ -12,6 +13,7 @@ import type { Protocol } from './protocols.ts';
 export interface ConnectionDependencies {
   readonly recorder: Recorder;
   readonly commands: CommandRecorder;
+  readonly injector?: Injector | undefined;
   link: Conversation['link'];
 }
 
@@ -79,7 +81,7 @@ export class ServiceConnection implements Conversation {
   }
 
   sent(statement: Statement | null, content?: Draft): void {
-    const { recorder, commands } = this.#parts;
+    const { recorder, commands, injector } = this.#parts;
     const oldest = this.#pending.first;
     const sentNs = recorder.clock.time;
     const command: SentCommand = {
@@ -95,7 +97,7 @@ export class ServiceConnection implements Conversation {
       rows: 0,
       isInTransaction: false,
       activity: recorder.sampler?.activity.contextId ?? 0,
-      onEffect: commands.startEffect(statement),
+      onEffect: statement?.role === 'write' || statement?.role === 'commit' ? injector?.startEffect() : undefined,
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);
