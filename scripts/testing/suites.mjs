@@ -35,7 +35,7 @@ const tiers = {
         workers: 2,
         needs: ['loaders', 'frameworks', 'operations', 'libraries', 'mappers', 'runners', 'redis', 'postgres'],
       },
-      { name: 'integration/brokers', workers: 1, needs: ['redis', 'postgres', 'brokers'] },
+      { name: 'integration/brokers', workers: 1, needs: ['redis', 'postgres', 'brokers', 'runners'] },
       { name: 'integration/nodes', workers: 2, needs: [], env: { TEST_OTHER_NODES: 'true' } },
       { name: 'integration/programs', workers: 3, needs: [] },
     ],

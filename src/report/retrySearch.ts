@@ -16,6 +16,7 @@ export function retryParagraphs(report: RetryReport, linesAfter: (job: JobVerdic
     ...withVerdict('unsafe').map((job) => [...unsafeLines(job), ...linesAfter(job)]),
     ...withVerdict('no failure').map(passedLines),
     ...Array.from(Map.groupBy(withVerdict('not checked'), ({ reasonCode }) => reasonCode).values(), uncheckedLines),
+    report.missing.map((text) => ({ text })),
     ...refusalParagraphs(report),
     [...realActionLines(report, t('The repeated writes are not undone.')), ...(unsaved === undefined ? [] : [unsavedLine(unsaved)])],
   ];
@@ -27,7 +28,11 @@ function headlineOf({ jobs, runs, undisturbedFailure }: RetryReport): Line {
       text: t('No job was checked, because the command fails without an injection ({0}).', undisturbedFailure.ending),
       emphasis: 'bad',
     };
-  if (jobs.length === 0) return { text: t('No job was checked, because the command ran none.'), emphasis: 'bad' };
+  if (jobs.length === 0)
+    return {
+      text: t('No job was checked, because none was recorded. The command must run its worker, with a supported library.'),
+      emphasis: 'bad',
+    };
 
   const countOf = (verdict: JobVerdict['verdict']): number => jobs.filter((job) => job.verdict === verdict).length;
   const counts = [countOf('unsafe'), countOf('no failure'), countOf('not checked'), runs].map(formatCount);

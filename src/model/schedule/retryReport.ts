@@ -76,6 +76,8 @@ export interface RetryReport extends GuardedRuns {
   readonly runs: number;
   /** Set if the command has failed without an injection, which ends the search. `output` is its last part. */
   readonly undisturbedFailure?: { readonly ending: string; readonly output: string };
+  /** What is missing from the trace of the undisturbed run, as in `check --json`. */
+  readonly missing: readonly string[];
   readonly isCanceled: boolean;
   /** Set if a trace could not be written: the reason. */
   readonly unsaved?: string | undefined;

@@ -133,6 +133,8 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     noteModule,
     triggers,
     instrument: (request) => pipeline.instrument(request),
+    isOfLibrary,
+    editLibrary: (source, path) => pipeline.editLibrary({ source, path, url: path }),
     // The tracer's own bundles are scripts of `node:vm` too.
     noteUninstrumented: (what, reason) => (dirname(what) === dependencies.bundles ? undefined : pipeline.noteUninstrumented(what, reason)),
     hideInstrumentation: (realm) => {

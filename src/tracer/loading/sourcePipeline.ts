@@ -151,7 +151,7 @@ export class SourcePipeline implements PrepareDependencies {
   }
 
   /** @returns undefined if the file gets no probes */
-  editLibrary({ source, path, url }: SourceFile): string | undefined {
+  editLibrary({ source, path, url }: Pick<SourceFile, 'source' | 'path' | 'url'>): string | undefined {
     return this.#findObstacle() === undefined ? this.#attempt(path, () => this.libraries.edit(source, path, url)) : undefined;
   }
 

@@ -18,10 +18,12 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     const environments = await Promise.all([brokers.environmentWith('redis'), brokers.environmentWith('postgres')]);
     const env = { PORTS: JSON.stringify(Object.assign({}, ...environments.map(({ PORTS }) => JSON.parse(PORTS)))) };
     const out = join(makeFolder(), 'run.ctrace');
-    return { out, ...(await launchHere(cwd, [...command, '--out', out, 'points.mjs', ...args], { env })) };
+    return { out, ...(await launchHere(cwd, [...command, '--out', out, ...args], { env })) };
   }
 
-  async function search(...args: string[]) {
+  const search = (...args: string[]) => searchCommand('points.mjs', ...args);
+
+  async function searchCommand(...args: string[]) {
     const { stdout, stderr } = await launch(['explore', '--retry', '--json', '--in-place'], args);
     const { jobs } = JSON.parse(stdout);
     expect(jobs, stdout + stderr).toHaveLength(1);
@@ -43,6 +45,15 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     ]);
   });
 
+  it('disturbs a library that Jest has loaded', async () => {
+    const jest = join(root, 'test/packages/runners/current/node_modules/jest/bin/jest.js');
+    const config = JSON.stringify({ rootDir: cwd, transform: {}, testRegex: 'usage.test.cjs' });
+    expect(linesOf((await searchCommand('--', 'node', jest, '--config', config)).story).slice(1)).toEqual([
+      '9: Its retry repeated Redis INCR.',
+      expect.stringMatching(/^16: Test "meters the usage once" failed/),
+    ]);
+  });
+
   it('does not repeat a job that pg-boss never would', async () => {
     expect(await search('pgBoss', 'adding', '1')).toMatchObject({ verdict: 'not checked', reasonCode: 'onlyOnce' });
   });
@@ -60,7 +71,7 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
   });
 
   it('says in a plain run what a retry has repeated, and that it has failed on its own row', async () => {
-    const { out } = await launch(['run', '--level=full'], ['bullmq', 'poisoned']);
+    const { out } = await launch(['run', '--level=full'], ['points.mjs', 'bullmq', 'poisoned']);
     const { findings } = JSON.parse((await launchHere(cwd, ['check', '--json', out])).stdout);
     const failure = findings.find(({ rule }) => rule === 'request-failed');
     expect(failure.severity).toBe('warning');

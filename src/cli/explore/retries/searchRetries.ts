@@ -7,6 +7,7 @@ import { prepareOutputPath, saveTrace } from '../../../host/explore/savedFailure
 import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
 import { type JobVerdict, type PlacedSentence, type RetryReport, uncheckedJobs } from '../../../model/schedule/retryReport.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import { missingFromAnalysis } from '../../../report/missing.ts';
 import { translateText } from '../../../text/translate.ts';
 import { type ReportedFinding, reportFindings } from '../../check/checkReport.ts';
 import type { Installation } from '../../installation.ts';
@@ -23,6 +24,7 @@ export interface RetryResult extends RetryReport {
 }
 
 const keptOutput = 2000;
+const onlyLastPart = 'The run has too many records, so the jobs before its last part have no verdict. Select fewer tests.';
 
 /** Null if the signal has aborted during the first run. @throws HostError */
 export async function searchRetries(request: RetryRequest, { preload, scheduler }: Installation): Promise<RetryResult | null> {
@@ -44,6 +46,7 @@ export async function searchRetries(request: RetryRequest, { preload, scheduler 
         undisturbedFailure: { ending: `it ${describeEnding(undisturbed)}`, output: shownOutput(undisturbed.output, keptOutput) },
       }),
       ...reportGuardedRuns(command, request),
+      missing: missingFromAnalysis(undisturbed.trace, null, undisturbed.trace.header.excerpt === null ? [] : [onlyLastPart]),
       isCanceled: request.signal.aborted,
       unsaved: verdicts.saving.problem,
     };

@@ -1,5 +1,6 @@
 // Records the jobs, messages and calls that the described libraries take from a send to a handler.
 
+import { nameError } from '../../base/describeError.ts';
 import { describeMisfit, type FilePlace } from '../../loading/libraryFiles.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { Handoffs } from './handoffs.ts';
@@ -89,7 +90,7 @@ function definePoints<Context>(
     try {
       return values();
     } catch (error) {
-      if (!(error instanceof ReferenceError)) throw error;
+      if (nameError(error) !== 'ReferenceError') throw error;
       state.isDisabled = true;
       recorder.note(describeMisfit(library.name));
       return undefined;

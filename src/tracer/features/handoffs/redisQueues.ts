@@ -1,6 +1,7 @@
 // What the commands for Redis' publications, lists and streams send and take, for the descriptions of its clients.
 
 import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { util } from '../../base/nodeUtil.ts';
 import { isObject } from '../../base/properties.ts';
 import type { Handling } from './handling.ts';
 import type { Handoffs } from './handoffs.ts';
@@ -135,7 +136,7 @@ function itemsOfEntries(key: unknown, entries: Operands): readonly Item[] {
 /** RESP 2 has a list of pairs, and RESP 3 a map. */
 function streamsIn(reply: unknown): readonly (readonly [key: unknown, entries: readonly Operands[]])[] {
   if (Array.isArray(reply)) return reply;
-  if (reply instanceof Map) return [...reply];
+  if (util.types.isMap(reply)) return [...reply];
   return isObject(reply) ? Object.entries(reply) : [];
 }
 

@@ -15,8 +15,7 @@ import type { CallObserver } from './items.ts';
 const part = 'queues and brokers';
 // Captured at startup, because the program may replace them.
 const { onInit, onSettled } = promiseHooks;
-const promisePrototype = Promise.prototype;
-const { then } = promisePrototype;
+const { then } = Promise.prototype;
 const { isPromise } = util.types;
 
 export const settlementsOf: (tracer: Tracer) => Settlements = shared(({ recorder }) => new Settlements(recorder));
@@ -35,7 +34,7 @@ export class Settlements {
   follow(value: unknown, observer: CallObserver): void {
     if (observer.fulfilled === undefined && observer.rejected === undefined) return;
     if (!isObject(value) || definerOf(value, 'then') === undefined) observer.fulfilled?.(value as never);
-    else if (!isPromise(value) || getPrototypeOf(value) !== promisePrototype) observer.lost?.();
+    else if (!isPromise(value) || isOfSubclass(value)) observer.lost?.();
     else if (!report(value, [observer])) this.#add(value, observer);
   }
 
@@ -65,8 +64,7 @@ export class Settlements {
     });
     return () => {
       stop();
-      const isSignal =
-        first !== undefined && !hasReaction && getPrototypeOf(first) === promisePrototype && stateOf(first).kind === 'pending';
+      const isSignal = first !== undefined && !hasReaction && !isOfSubclass(first) && stateOf(first).kind === 'pending';
       return isSignal ? undefined : first;
     };
   }
@@ -92,6 +90,12 @@ export class Settlements {
     };
     this.#recorder.withoutRecording(() => apply(then, Promise.resolve(), [() => guarded(part, check)]));
   }
+}
+
+/** For a promise of any realm, since Jest runs each test file in its own. */
+function isOfSubclass(promise: object): boolean {
+  const base = getPrototypeOf(getPrototypeOf(promise));
+  return base === null || getPrototypeOf(base) !== null;
 }
 
 /** @returns whether the promise has settled */

@@ -3,6 +3,7 @@
 // Other programs don't get these patches. They would put the probes into the program's own contexts, and change the file that
 // `import()` resolves from in the result of `new AsyncFunction`.
 
+import { isAbsolute } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { findVitestMap } from '../../../model/source/vitestSourceMap.ts';
@@ -10,6 +11,7 @@ import { inPackages, testRunners } from '../../../model/testRunners.ts';
 import { guarded } from '../../base/guard.ts';
 import { vm } from '../../base/nodeModules.ts';
 import { interceptNew, observe } from '../../base/patch.ts';
+import { getsProbes } from '../deepPackages.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 import type { LoadTriggers } from '../loadTriggers.ts';
 import type { ModuleScope } from '../moduleScope.ts';
@@ -25,6 +27,10 @@ export interface EvaluatedDependencies {
   readonly scope: ModuleScope;
   readonly triggers: LoadTriggers;
   instrument(request: InstrumentRequest): string | undefined;
+  /** Whether a file belongs to a described library, such as a queue. */
+  isOfLibrary(path: string): boolean;
+  /** Returns undefined if the file gets no probes. */
+  editLibrary(source: string, path: string): string | undefined;
   /** Gets the name of each script, also of packages. Never throws. */
   noteModule(name: string): void;
   readonly noteUninstrumented: NoteUninstrumented;
@@ -46,10 +52,16 @@ export function installEvaluated(dependencies: EvaluatedDependencies): void {
     if (!isPrepared) dependencies.noteUninstrumented(path, 'its probes could not be hidden in its context of node:vm');
     return isPrepared;
   };
+  /** Jest evaluates packages too. */
+  const editLibrary = (source: unknown, path: unknown, context: unknown): string | undefined => {
+    if (typeof source !== 'string' || typeof path !== 'string' || !isAbsolute(path) || getsProbes(path)) return undefined;
+    return dependencies.isOfLibrary(path) && acceptsProbes(context, path) ? dependencies.editLibrary(source, path) : undefined;
+  };
   const instrument: InstrumentEvaluated = (source, scriptName, format, context) => {
     if (typeof scriptName === 'string') dependencies.noteModule(scriptName);
     let code: string | undefined;
     guarded('functions', () => {
+      code = editLibrary(source, scriptName, context);
       const request = toRequest(source, scriptName, format);
       if (request === undefined) return;
       offered = request.path;

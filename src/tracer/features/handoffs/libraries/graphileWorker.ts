@@ -1,5 +1,6 @@
 // Graphile Worker. A job that replaces another one by its key keeps the id, and gets the next revision.
 
+import { util } from '../../../base/nodeUtil.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { Id } from '../items.ts';
@@ -89,5 +90,5 @@ function settle(handoffs: Handoffs, name: unknown, event: JobEvent): void {
 
 /** The ids of two databases can be equal. */
 function idOf({ id, created_at: created, revision }: Job): Id {
-  return [`${id}`, created instanceof Date ? created.getTime() : '', revision];
+  return [`${id}`, util.types.isDate(created) ? created.getTime() : '', revision];
 }
