@@ -14,7 +14,7 @@ export function retryParagraphs(report: RetryReport, linesAfter: (job: JobVerdic
     [headlineOf(report)],
     (undisturbedFailure?.output ?? '').split('\n').map((text): Line => ({ text, kind: 'error' })),
     ...withVerdict('unsafe').map((job) => [...unsafeLines(job), ...linesAfter(job)]),
-    ...withVerdict('no failure').map(passedLines),
+    ...withVerdict('no failure').map((job) => [...passedLines(job), ...undisturbedLines(job)]),
     ...Array.from(Map.groupBy(withVerdict('not checked'), ({ reasonCode }) => reasonCode).values(), uncheckedLines),
     report.missing.map((text) => ({ text })),
     ...refusalParagraphs(report),
@@ -55,6 +55,11 @@ function passedLines({ name, repeats, injections = 0 }: JobVerdict): Paragraph {
   if (repeats.length === 0) return [{ text: `${result} ${t('No recorded effect took place twice.')}` }];
   const text = `${result} ${t('These effects took place twice, which only your assertions can judge:')}`;
   return [{ text }, ...repeats.map((sentence) => lineOf(sentence, 'item'))];
+}
+
+function undisturbedLines({ undisturbed = [] }: JobVerdict): Paragraph {
+  if (undisturbed.length === 0) return [];
+  return [{ text: t('The search could not make these effects lose their response:') }, ...undisturbed.map((each) => lineOf(each, 'item'))];
 }
 
 function uncheckedLines(jobs: readonly JobVerdict[]): Paragraph {

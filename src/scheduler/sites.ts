@@ -35,6 +35,7 @@ interface Caller {
 const maxFrames = 40;
 /** Frames that only run callbacks don't count. */
 const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks)|async_hooks)$/;
+const addsReaction = /^(?:then|catch|finally)$/;
 const { captureStackTrace } = Error;
 const unknownSite: OperationSite = { api: '', call: null, userCode: null, isIndirect: false, isBackground: true };
 
@@ -116,7 +117,28 @@ export class Sites {
 
   /** As {@link findUserLine}, for the whole stack and the functions that await the running one. */
   findUserLines(): readonly string[] {
-    return this.#captureFrames().flatMap((frame) => (this.#scriptOf(frame)?.kind === 'user' ? [this.#lineOf(frame)] : []));
+    return this.#userLinesIn(this.#captureFrames());
+  }
+
+  /** As {@link findUserLines}, if the user's code adds a reaction to a promise, also through `Promise.all` or a package's `catch`. */
+  findLinesOfReaction(): readonly string[] | undefined {
+    const frames = this.#captureFrames();
+    const isCaller = (frame: NodeJS.CallSite): boolean => {
+      const kind = this.#scriptOf(frame)?.kind ?? 'ignored';
+      return kind === 'user' || (kind !== 'ignored' && !addsReaction.test(nameOf(frame) ?? ''));
+    };
+    const caller = frames.find(isCaller);
+    return caller !== undefined && !caller.isAsync() && this.#scriptOf(caller)!.kind === 'user' ? this.#userLinesIn(frames) : undefined;
+  }
+
+  /** Up to our own code that has called the user's, because the frames beyond it differ between a first and a later call. */
+  #userLinesIn(frames: readonly NodeJS.CallSite[]): readonly string[] {
+    const lines: string[] = [];
+    for (const frame of frames) {
+      if (lines.length > 0 && dirname(frame.getFileName() ?? '') === this.#ownFolder) break;
+      if (this.#scriptOf(frame)?.kind === 'user') lines.push(this.#lineOf(frame));
+    }
+    return lines;
   }
 
   /** The line of the user that has called the running function of Node.js or of the scheduler itself; null if a package has. */

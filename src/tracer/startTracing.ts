@@ -1,6 +1,5 @@
 // Starts tracing a thread.
 
-import { idempotencyKeys } from './features/messages/idempotencyKeys.ts';
 import { syncBuiltinESMExports } from 'node:module';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
 import { fail, guarded } from './base/guard.ts';
@@ -18,6 +17,7 @@ import { loopCounters } from './features/eventLoop/loopCounters.ts';
 import { stallStacks } from './features/eventLoop/stallStacks.ts';
 import { connectionEnds } from './features/handles/connectionEnds.ts';
 import { openHandles } from './features/handles/handleOrigins.ts';
+import { idempotencyKeys } from './features/handoffs/idempotencyKeys.ts';
 import { handoffs } from './features/handoffs/installHandoffs.ts';
 import { blockedStreams } from './features/hangs/blockedStreams.ts';
 import { growingBuffers } from './features/hangs/growingBuffers.ts';

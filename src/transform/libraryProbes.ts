@@ -7,7 +7,7 @@
 // So no function is replaced, no frame is added, and no promise gets a further reaction. The values are in a function, which the tracer
 // calls under its guard: a variable that another version lacks can't throw into the program.
 //
-// Only `explore --retry` replaces a callee: `run(a, b)` becomes `Q.repeatable(q,void 0,run)(a, b)`.
+// Only `explore --retry` replaces a callee: `run(a, b)` becomes `Q.repeatable(q,void 0,globalThis.Promise,run)(a, b)`.
 
 import { runtimeGlobal } from '../model/contract/launch.ts';
 import { applyEdits } from '../model/source/edits.ts';
@@ -121,7 +121,12 @@ function probeCall(path: readonly Node[], { id, values, isRepeatable }: LibraryP
   const around = ({ start, end }: Node, callee: string): Wrap => ({ start, end, open: ` ${callee}`, close: ')' });
   const operands = (node.arguments ?? [node.argument!]).map((each: Fields) => (each.type === 'SpreadElement' ? each.argument! : each));
   const ofOperands = isRepeatable
-    ? [around(node.callee!, `${probes}.repeatable(${variable},${is(node.callee, 'MemberExpression') ? 'this' : 'void 0'},`)]
+    ? [
+        around(
+          node.callee!,
+          `${probes}.repeatable(${variable},${is(node.callee, 'MemberExpression') ? 'this' : 'void 0'},globalThis.Promise,`,
+        ),
+      ]
     : operands.map((each, at) => around(each, `${variable}.${at === operands.length - 1 ? 'last' : 'arg'}(`));
   const open = (isAwaited: boolean): string =>
     `${variable}=${probes}.open(${id},()=>[${values}],${isAwaited})${operands.length === 0 ? '.start()' : ''}`;

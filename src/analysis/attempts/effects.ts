@@ -6,6 +6,7 @@
 import { entryOf } from '../../model/entryOf.ts';
 import { safeMethods } from '../../model/schedule/trials.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
+import { hasInnerWrite } from '../../model/trace/commandContent.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
@@ -65,13 +66,24 @@ function actionOfSpan(trace: Trace, span: SpanIndex): Action | undefined {
 type Facts = Pick<Action, 'name' | 'command' | 'isEffect' | 'doneNs'>;
 
 function factsOfCommand(trace: Trace, command: Command): Facts | undefined {
-  if (command.role !== 'write') return undefined;
+  const shape = command.content?.shape ?? '';
+  if (command.role !== 'write' && !hasInnerWrite(shape)) return undefined;
   const commit = sessionsOf(trace).get(command)?.commit ?? null;
-  // The count is unknown within `MULTI`, for example.
-  const hasChanged = command.content?.count !== 0 || accessesByCommand(trace).get(command)?.some(hasWritten) === true;
+  const doneNs = commit === null ? Infinity : endedAt(trace, commit);
+  return { name: nameOfWrite(trace, command), command, isEffect: commit !== null && mayHaveChanged(trace, command), doneNs };
+}
+
+function mayHaveChanged(trace: Trace, command: Command): boolean {
+  // A procedure reports no count, and neither does a command within `MULTI`.
+  if (command.role === 'other' || command.content?.count !== 0) return true;
+  return accessesByCommand(trace).get(command)?.some(hasWritten) === true;
+}
+
+function nameOfWrite(trace: Trace, command: Command): string {
   // The verbs of Redis have no table beside them.
-  const name = command.service === 'Redis' ? nameOf(trace, command) : nameOf(trace, command).slice(command.service.length + 1);
-  return { name, command, isEffect: commit !== null && hasChanged, doneNs: commit === null ? Infinity : endedAt(trace, commit) };
+  if (command.service === 'Redis') return nameOf(trace, command);
+  const name = nameOf(trace, command).slice(command.service.length + 1);
+  return command.role === 'read' ? `WITH … ${name}` : name;
 }
 
 function factsOfCall(trace: Trace, span: SpanIndex): Facts | undefined {

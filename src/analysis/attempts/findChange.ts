@@ -5,8 +5,8 @@ import { commandOfSpan } from '../attribution/commandFacts.ts';
 import { workByOwner } from '../attribution/remoteWork.ts';
 import { isLease, releases } from '../databases/locks/expiredLocks.ts';
 import { accessesByCommand } from '../databases/rowAccesses.ts';
-import { idempotencyKeysOf } from './contradictions.ts';
 import { type Action, effectsOf } from './effects.ts';
+import { idempotencyKeysOf } from './idempotencyKeys.ts';
 import type { ChosenJob } from './injections.ts';
 
 export interface JobInTrace {

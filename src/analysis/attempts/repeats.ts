@@ -13,6 +13,7 @@ import { conflictOfCommands } from '../databases/conflicts.ts';
 import { accessesByCommand, canInsert } from '../databases/rowAccesses.ts';
 import { ownLineOf } from './effectLines.ts';
 import { type Action, effectsOf } from './effects.ts';
+import { hasSameKey, isSameRequest } from './idempotencyKeys.ts';
 
 export interface Repeat {
   /** The later one. */
@@ -80,8 +81,8 @@ function findRepeat(trace: Trace, alike: readonly NumberedAction[]): Repeat | un
 
 /** For two actions with one key. A job that resumes where it has failed runs the same line for other data. */
 export function compare(trace: Trace, earlier: Action, later: Action): Sameness {
-  const isOnce = !isInLoop(trace, later);
-  if (earlier.command === undefined || later.command === undefined) return isOnce ? 'yes' : 'perhaps';
+  if (earlier.command === undefined || later.command === undefined)
+    return hasSameKey(trace, earlier.span, later.span) || isSameRequest(trace, earlier.span, later.span) ? 'yes' : 'perhaps';
   const [before, after] = [earlier.command, later.command].map(({ content }) => content?.inputs.join());
   if (before !== undefined && before === after) return 'yes';
 

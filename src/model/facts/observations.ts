@@ -2,7 +2,6 @@
 // The writer and the reader derive from these rows.
 // The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
 
-import { injectionSteps } from '../schedule/retries.ts';
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { claimKinds } from '../kinds/claimKinds.ts';
 import { drivers } from '../kinds/drivers.ts';
@@ -18,6 +17,7 @@ import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import { bridgeSides, fileModes, holderKinds, snapshotOutcomes, stageStates, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
 import { codeOwners, tracerWorks } from '../kinds/timeKinds.ts';
 import { tracerLimits } from '../kinds/tracerLimits.ts';
+import { injectionSteps } from '../schedule/retries.ts';
 import { copyNames, trialSteps } from '../schedule/trials.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps, deliveryWays, spelledSteps } from '../trace/nodes.ts';
@@ -719,8 +719,8 @@ const rows = {
   callOnStream: { callNs: 'time' },
   /** On the stack that has sent a command: the innermost function of each package after that of the client, from the inside out. */
   commandStack: { command: 'number', first: 'site', second: 'site', third: 'site', fourth: 'site' },
-  /** The outgoing call that started at `callNs` has an idempotency key. `key` is a keyed hash of it. */
-  idempotencyKey: { callNs: 'time', key: 'number' },
+  /** The outgoing call that started at `callNs` has had an idempotency key. Both are keyed hashes. `request`: of its URL and body; 0 without a body. */
+  idempotencyKey: { callNs: 'time', key: 'number', request: 'number' },
   /** A step of `explore --retry` in an attempt of a job. `test` and `effect` are those of an `Injection`. */
   injectionStep: { step: injectionSteps as typeof injectionSteps, activity: 'number', test: 'text', effect: 'text' },
 } as const;

@@ -45,19 +45,21 @@ export interface Retries {
 export interface InjectableJob {
   readonly kind: string;
   readonly retries: Retries;
+  /** That of the realm in which the library runs. */
+  readonly promiseClass: PromiseConstructor;
   /** Each call is an attempt of its own in the trace. */
   callHandler(): Promise<unknown>;
   record(step: InjectionStep, test: string, effect?: string): void;
 }
 
-/** Is called with the name of an effect when that has taken place. */
-export type EffectListener = (name: string) => void;
+/** Is called whenever a part of a response has arrived. `effect`: the name of the effect, if one has taken place. */
+export type ResponseListener = (effect?: string) => void;
 
 export interface Injector {
   /** Returns what the library gets in place of the result of the handler. Undefined if the job stays undisturbed. */
   disturb(job: InjectableJob): Promise<unknown> | undefined;
-  /** The running code starts something that can become an effect. Undefined unless that code works for a disturbed job. */
-  startEffect(): EffectListener | undefined;
+  /** The running code starts a command, a call or a send. Undefined unless that code works for a disturbed job. */
+  expectResponse(): ResponseListener | undefined;
   /** An `await` of the user has got its value. Returns the error that it must throw instead. */
   resume(): Error | undefined;
   /** A `catch` or `finally` block starts, so an `await` may have failed by itself. */

@@ -58,6 +58,8 @@ export interface JobVerdict {
   readonly reasonCode?: UncheckedJob;
   /** If it had no failure: how many injections it got. */
   readonly injections?: number;
+  /** If it had no failure: the effects that have not lost their response. */
+  readonly undisturbed?: readonly PlacedSentence[];
   /** The effects that its attempts have repeated. */
   readonly repeats: readonly PlacedSentence[];
   /**

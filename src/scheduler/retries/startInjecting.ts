@@ -10,7 +10,7 @@ import { FirstJobs } from './firstJobs.ts';
 
 export function startInjecting({ folder, internals, project, scripts }: WatchedThread, plan: RetryPlan): void {
   const sites = new Sites(internals, project, { name: '', write: () => undefined }, scripts);
-  const attempts = new Attempts(() => sites.findUserLines());
+  const attempts = new Attempts(sites);
   const firstJobs = new FirstJobs(folder);
   const disturb = (job: InjectableJob): Promise<unknown> | undefined => {
     const { test } = firstJobs;
@@ -19,12 +19,13 @@ export function startInjecting({ folder, internals, project, scripts }: WatchedT
     job.record(canRunAgain ? 'chosen' : 'onlyOnce', test);
     if (!canRunAgain || plan.kind === 'undisturbed') return undefined;
 
+    attempts.watchReactions(job.promiseClass);
     const disturbed = new DisturbedJob(job, test, attempts);
     return plan.kind === 'sweep' ? disturbed.sweep() : disturbed[plan.kind](plan.effect);
   };
   const injector: Injector = {
     disturb,
-    startEffect: () => attempts.startEffect(),
+    expectResponse: () => attempts.expectResponse(),
     resume: () => attempts.resume(),
     recover: () => attempts.recover(),
     startTest: (name) => firstJobs.startTest(name),

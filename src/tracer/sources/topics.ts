@@ -198,8 +198,8 @@ export interface Events {
   attemptEnding: [handle: object];
   /** An outgoing call has got its record at level `full`. */
   callStarted: [];
-  /** An outgoing call that may write has been sent at level `full`. `header`: the text of its header, unless it uses HTTP/2. */
-  writingCallSent: [callNs: number, header: unknown];
+  /** An outgoing call with a record has ended at level `full`. */
+  recordedCallEnded: [call: HttpCall, callNs: number];
 }
 
 const topics: { [Name in keyof Events]?: Topic<Events[Name]> } = createObject(null);

@@ -77,6 +77,32 @@ it('says what it will repeat, needs two runs for a correct job, and never calls 
   expect(code).toBe(0);
 });
 
+it.each([
+  ['Promise.allSettled', 'await Promise.allSettled([send()]);'],
+  ['its own catch', 'await send().catch(() => {});'],
+  ['no await, and a timer follows', 'send().catch(() => {}); while (accepted.length === 0) await sleep(); await sleep();'],
+])('injects no error that a call with %s would never cause', async (_, sending) => {
+  const { verdicts } = await verdictsOf(`let isDone = false;
+const send = () => fetch(api + '/mail', { method: 'POST' });
+const sleep = () => new Promise((resolve) => setTimeout(resolve, 20));
+await runJob('job', async () => { if (isDone) return; ${sending} isDone = true; });
+assert.equal(accepted.length, 1);`);
+  expect(verdicts).toEqual({ job: 'no failure' });
+});
+
+it('loses the responses of a chain of then, and of different calls at one line', async () => {
+  const { report } = await verdictsOf(`let isDone = false;
+const send = (chain, path) => chain.then(() => fetch(api + path, { method: 'POST' })).then(() => {});
+await runJob('job', () => isDone || ['/reserve', '/charge'].reduce(send, Promise.resolve()).then(() => { isDone = true; }));
+assert.equal(accepted.filter((path) => path === '/charge').length, 1);`);
+  expect(report.jobs[0].story[0].message).toMatch(/lost the response to POST \S+\/charge/);
+});
+
+it('names the effect that it could not disturb', async () => {
+  const { report } = await verdictsOf("await runJob('job', () => fetch(api + '/mail', { method: 'POST' }));");
+  expect(report.jobs[0].undisturbed).toMatchObject([{ message: expect.stringMatching(/POST \S+\/mail/) }]);
+});
+
 it('disturbs the first job of a kind in each test', async () => {
   const twoJobs = "async () => { for (const _ of [1, 2]) await runJob('note', async () => {}); }";
   const { report } = await verdictsOf(`await test('a', ${twoJobs}); await test('b', ${twoJobs});`);

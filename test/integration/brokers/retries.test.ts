@@ -34,7 +34,7 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     expect(linesOf((await search(library, 'adding')).story)).toEqual([
       expect.stringMatching(/^19: The job points\S* lost the response to UPDATE points, which had taken effect\.$/),
       '19: Its retry repeated UPDATE points.',
-      expect.stringMatching(/^52: .*AssertionError/),
+      expect.stringMatching(/^55: .*AssertionError/),
     ]);
   });
 
@@ -64,6 +64,10 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
 
   it('loses the response to a transaction of Redis', async () => {
     expect(linesOf((await search('bullmq', 'taking')).story)[1]).toBe('39: Its retry skipped UPDATE points, unlike an undisturbed run.');
+  });
+
+  it('takes a write within WITH for an effect', async () => {
+    expect(linesOf((await search('bullmq', 'inner')).story)[1]).toBe('49: Its retry repeated WITH … SELECT added.');
   });
 
   it('accuses no job whose retry has outrun its lock', async () => {

@@ -6,8 +6,9 @@ import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
-import { findChangedKeys, idempotencyKeysOf } from '../../attempts/contradictions.ts';
+import { findChangedKeys } from '../../attempts/contradictions.ts';
 import { ownLineOf } from '../../attempts/effectLines.ts';
+import { idempotencyKeysOf } from '../../attempts/idempotencyKeys.ts';
 import { type ChosenJob, chosenJobsOf, describeInjection } from '../../attempts/injections.ts';
 import { attemptsAround, endOfHandler } from '../../attempts/repeats.ts';
 import { nextAttemptOf, previousAttemptOf } from '../../attribution/handoffs.ts';
@@ -21,7 +22,7 @@ export const repeatedJob: Rule = {
   question: 'What happened when this job ran twice?',
   help: [
     'A queue delivers a job at least once, so its handler can run twice. The finding lists the writes, calls and added jobs that a later attempt has repeated.',
-    'It is a warning if a retry sent a call with another idempotency key, although the earlier call had succeeded or got no response. The server then takes it for a new request. Derive the key from the data of the job.',
+    'It is a warning if a retry sent the same request with another idempotency key, although the earlier call had succeeded or got no response. The server then takes it for a new request. Derive the key from the data of the job.',
     'It is information if a job or message was delivered again while its first attempt was still running. Give the handler more time than it needs, or let it extend its lock or deadline.',
     'It is an error if [the search for retries](docs/guides/jobs-and-flows.md#is-a-job-safe-to-run-twice) has disturbed the job, and the command has then failed.',
   ].join('\n\n'),
@@ -73,15 +74,23 @@ function describeChangedKeys(trace: Trace, attempts: readonly SpanIndex[]): read
       location,
       evidence: evidenceOf([attempts[later.attempt - 1], attempts[earlier.attempt - 1]]),
       message: earlier.action.isEffect
-        ? translatableText('Attempt {0} of {1} sent {2} with a new idempotency key, although that call had succeeded in attempt {3}.', ...values)
-        : translatableText('Attempt {0} of {1} sent {2} with a new idempotency key, although that call had got no response in attempt {3}.', ...values),
+        ? translatableText(
+            'Attempt {0} of {1} sent {2} with a new idempotency key, although that call had succeeded in attempt {3}.',
+            ...values,
+          )
+        : translatableText(
+            'Attempt {0} of {1} sent {2} with a new idempotency key, although that call had got no response in attempt {3}.',
+            ...values,
+          ),
       suggestion: translatableText('Derive the key from the data of the job, so that all attempts send the same one.'),
     };
   });
 }
 
 function describeOverlap(trace: Trace, attempts: readonly SpanIndex[]): readonly Case[] {
-  const at = attempts.findIndex((span, position) => position > 0 && trace.spans.startNs.at(span) < endOfHandler(trace, attempts[position - 1]));
+  const at = attempts.findIndex(
+    (span, position) => position > 0 && trace.spans.startNs.at(span) < endOfHandler(trace, attempts[position - 1]),
+  );
   if (at < 0) return [];
   const name = trace.strings[trace.spans.name[attempts[0]]];
   const location = sourceLocation(trace, handlerOf(trace, attempts[at]));

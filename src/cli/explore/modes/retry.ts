@@ -5,6 +5,7 @@ import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { defaultRetryRuns, type JobVerdict } from '../../../model/schedule/retryReport.ts';
 import type { Paragraph } from '../../../report/reportLines.ts';
 import { retryParagraphs } from '../../../report/retrySearch.ts';
+import { formatQuantity } from '../../../text/format.ts';
 import { exitCodes } from '../../exitCodes.ts';
 import type { Installation } from '../../installation.ts';
 import { linesAsMarkdown, linesAsText } from '../../output/renderLines.ts';
@@ -57,7 +58,7 @@ async function exploreRetries(parsed: ParsedOptions, installation: Installation)
   const request = { ...readGuardedRequest(parsed), maxRuns, limitMs: readMs(parsed, 'timeout'), onRun: printNotice };
 
   const signal = await watchCancelation();
-  const repetition = `The command runs up to ${maxRuns} times, and its jobs repeat real actions such as payments and mails.`;
+  const repetition = `The command runs up to ${formatQuantity(maxRuns, 'time')}, and its jobs repeat real actions such as payments and mails.`;
   const result = (await announceRuns(parsed, repetition, signal)) ? await searchRetries({ ...request, signal }, installation) : null;
   if (result === null) {
     process.exitCode = exitCodes.canceled;

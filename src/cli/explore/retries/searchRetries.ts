@@ -1,5 +1,7 @@
 // The search of `explore --retry`: runs the command undisturbed, sweeps all jobs, and gives each kind its verdict.
 
+import { ownLineOf } from '../../../analysis/attempts/effectLines.ts';
+import { type Action, effectsOf } from '../../../analysis/attempts/effects.ts';
 import { listJobKinds } from '../../../analysis/attempts/jobKinds.ts';
 import { findRepeats } from '../../../analysis/attempts/repeats.ts';
 import { shownOutput } from '../../../explore/run.ts';
@@ -7,6 +9,7 @@ import { prepareOutputPath, saveTrace } from '../../../host/explore/savedFailure
 import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
 import { type JobVerdict, type PlacedSentence, type RetryReport, uncheckedJobs } from '../../../model/schedule/retryReport.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
 import { missingFromAnalysis } from '../../../report/missing.ts';
 import { translateText } from '../../../text/translate.ts';
 import { type ReportedFinding, reportFindings } from '../../check/checkReport.ts';
@@ -97,7 +100,28 @@ class Verdicts {
 
 function passedVerdict(name: string, run: RetryRun): JobVerdict {
   const injections = run.jobs.flatMap((each) => (each.job === name ? each.injections : [])).length;
-  return { name, verdict: 'no failure', reason: null, injections, repeats: listRepeats(name, run), story: [] };
+  return {
+    name,
+    verdict: 'no failure',
+    reason: null,
+    injections,
+    undisturbed: listUndisturbed(name, run),
+    repeats: listRepeats(name, run),
+    story: [],
+  };
+}
+
+/** The writes of one transaction have one response. */
+function listUndisturbed(name: string, { trace, jobs }: RetryRun): readonly PlacedSentence[] {
+  const own = jobs.filter(({ job }) => job === name);
+  const lostNs = new Set(own.flatMap(({ injections }) => injections.map(({ lost }) => lost?.doneNs)));
+  const effects = own.flatMap(({ attempts }) => attempts.flatMap((span) => effectsOf(trace, span)));
+  const kept = [...Map.groupBy(effects, ({ key }) => key).values()].filter((alike) => !alike.some(({ doneNs }) => lostNs.has(doneNs)));
+  return kept.map(([effect]) => describeEffect(trace, effect!));
+}
+
+function describeEffect(trace: Trace, { name, lines }: Action): PlacedSentence {
+  return { message: translateText(translatableText('{0}', name)), place: ownLineOf(trace, lines) };
 }
 
 function uncheckedVerdict(name: string, { reason, failure }: Doubt): JobVerdict {
@@ -112,6 +136,5 @@ function sentenceOf({ message, place }: PlacedSentence): PlacedSentence {
 /** Each effect once, although several tests can run the job. */
 function listRepeats(name: string, { trace, jobs }: RetryRun): readonly PlacedSentence[] {
   const repeats = jobs.filter(({ job }) => job === name).flatMap(({ attempts }) => findRepeats(trace, attempts));
-  const firsts = Array.from(Map.groupBy(repeats, ({ effect }) => effect.key).values(), ([first]) => first!);
-  return firsts.map(({ effect, location }) => ({ message: translateText(translatableText('{0}', effect.name)), place: location }));
+  return Array.from(Map.groupBy(repeats, ({ effect }) => effect.key).values(), ([first]) => describeEffect(trace, first!.effect));
 }

@@ -1,14 +1,14 @@
 // Records each HTTP request of a client as an activity, from its creation until the end of its response.
 
-import type { EffectListener } from '../../../model/schedule/retries.ts';
+import type { ResponseListener } from '../../../model/schedule/retries.ts';
 import { safeMethods } from '../../../model/schedule/trials.ts';
-import { findInjector } from '../../sources/injector.ts';
 import { statusOf } from '../../../model/wire/responses.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
 import type { HttpCall } from '../../resources/httpMessages.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
+import { findInjector } from '../../sources/injector.ts';
 import { connectTimeOf } from '../../sources/sockets.ts';
 import { topicOf } from '../../sources/topics.ts';
 import { ChunkTimes } from '../requests/chunkTimes.ts';
@@ -23,8 +23,8 @@ interface Call {
   /** Undefined for a call over the budget. */
   readonly activity: Activity | undefined;
   readonly target: Target | undefined;
-  /** Set if `explore --retry` wants to know when it has taken effect. */
-  readonly onEffect: EffectListener | undefined;
+  /** Set if it belongs to a job that `explore --retry` disturbs. */
+  readonly onResponse: ResponseListener | undefined;
   status: number;
   chunks?: ChunkTimes;
 }
@@ -58,16 +58,15 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
       // Only level `full` has the causes that show whether a call is a retry.
       const hasCause = activity !== undefined && recorder.hasFullDetail;
       if (hasCause) topicOf('callStarted').publish();
-      const onEffect = safeMethods.includes(http.method) ? undefined : findInjector(contract)?.startEffect();
-      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs) : undefined, onEffect, status: 0 });
+      const onResponse = findInjector(contract)?.expectResponse();
+      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs) : undefined, onResponse, status: 0 });
       if (http.limitedAgent) queues.add(http.limitedAgent, http.host, queuedInAgent);
       queues.onCall(http.host, activity === undefined ? 0 : startNs);
     },
-    callSent(http, header) {
+    callSent(http) {
       const call = recorder.hasFullDetail ? calls.get(http) : undefined;
       if (call?.activity === undefined) return;
       recorder.observe('callSent', 0, { callNs: call.startNs, connectNs: connectTimeOf(http.socket) });
-      if (!safeMethods.includes(http.method)) topicOf('writingCallSent').publish(call.startNs, header ?? dataProperty(http.request, '_header'));
       if (dataProperty(http.socket, 'connecting') === true) connecting.set(http.socket!, call.startNs);
     },
     callOnStream(http) {
@@ -84,7 +83,7 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
       const call = calls.get(http);
       if (call === undefined || (http.client === 'undici' && http.status < 200)) return;
       call.status = statusOf(http.status);
-      if (call.status < firstErrorStatus) call.onEffect?.(http.method);
+      call.onResponse?.(effectOf(http));
       if (call.activity !== undefined) recorder.begin().activityStatus(call.activity.id, call.status);
       if (call.activity !== undefined && recorder.hasFullDetail) recorder.observe('callAnswered', 0, { callNs: call.startNs });
       if (call.target !== undefined && isFailure(http.status)) targets.fail(call.target, call.startNs);
@@ -99,6 +98,8 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
       const call = calls.get(http);
       if (call === undefined) return;
       calls.delete(http);
+      if (error === undefined) call.onResponse?.();
+      if (call.activity !== undefined && recorder.hasFullDetail) topicOf('recordedCallEnded').publish(http, call.startNs);
       const result = resultOf(call.status, error === undefined ? '' : nameOfError(error));
       const hasFailed = result.outcome === 'failed';
       if (call.target !== undefined) targets.close(call.target, call.startNs, hasFailed);
@@ -109,6 +110,11 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
     afterActivity: () => queues.recordChanges(),
     beforeEnd: () => queues.recordChanges(),
   };
+}
+
+/** Undefined unless the call may have written something. */
+function effectOf({ method, path, status }: HttpCall): string | undefined {
+  return safeMethods.includes(method) || status >= firstErrorStatus ? undefined : `${method} ${normalizePath(urlPathOf(path))}`;
 }
 
 function isFailure(status: number): boolean {

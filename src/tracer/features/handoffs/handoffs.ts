@@ -1,17 +1,17 @@
 // What the description of a library can record: sends, and the handling of what was sent.
 
-import { injectedAttempts } from './injectedJobs.ts';
-import { findInjector } from '../../sources/injector.ts';
 import { threadId } from 'node:worker_threads';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { Shares } from '../../resources/stackBudget.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
+import { findInjector } from '../../sources/injector.ts';
 import { errorRecorderOf } from '../errors/errorRecorder.ts';
 import { linksOf } from '../messages/links.ts';
 import { namesOf } from '../messages/names/naming.ts';
 import { OmittedActivities, RequestBudget } from '../requests/requestBudget.ts';
 import { ServedActivities } from '../requests/servedActivities.ts';
 import { Handling, type HandlingContext } from './handling.ts';
+import { injectedAttempts } from './injectedJobs.ts';
 import type { Delivery, LibraryTraits, Outgoing } from './items.ts';
 import { Keys, withoutMailAddresses } from './keys.ts';
 import { Sent } from './sent.ts';
@@ -114,7 +114,7 @@ export class Handoffs {
       maxAttempts: outgoing.maxAttempts ?? 0,
     });
     recorder.requestFlush();
-    const onAdded = library.kind === 'job' ? findInjector(this.#tracer.contract)?.startEffect() : undefined;
+    const onAdded = library.kind === 'job' ? findInjector(this.#tracer.contract)?.expectResponse() : undefined;
     return new Sent(recorder, keys, outgoing, send, onAdded);
   }
 

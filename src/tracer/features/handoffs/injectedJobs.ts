@@ -6,6 +6,7 @@ import type { CallObserver } from './items.ts';
 
 /** The call with which a library runs its handler. */
 export interface HandlerCall {
+  readonly promiseClass: PromiseConstructor;
   /** Starts to observe it, as before each call. */
   observe(): CallObserver | undefined;
   /** Ends the observation by the library's probes, which would see only the first attempt. */
@@ -38,7 +39,12 @@ export function callWithInjector(injector: Injector | undefined, call: HandlerCa
       throw error;
     }
   };
-  const result = injector.disturb({ ...job, callHandler, record: (step, test, effect = '') => handling.recordInjection(step, test, effect) });
+  const result = injector.disturb({
+    ...job,
+    promiseClass: call.promiseClass,
+    callHandler,
+    record: (step, test, effect = '') => handling.recordInjection(step, test, effect),
+  });
   if (result === undefined) return call.invoke();
 
   call.take();

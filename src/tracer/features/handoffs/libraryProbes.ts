@@ -1,12 +1,12 @@
 // The probes in the code of libraries: see transform/libraryProbes.ts. They pass each call to the point that describes it.
 
-import { apply } from '../../base/intrinsics.ts';
-import { findInjector } from '../../sources/injector.ts';
-import { callWithInjector } from './injectedJobs.ts';
 import { fail, isStackOverflow } from '../../base/guard.ts';
+import { apply } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
 import { thrownInWrappers } from '../../loading/fatalExcerpt.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
+import { findInjector } from '../../sources/injector.ts';
+import { callWithInjector } from './injectedJobs.ts';
 import type { CallObserver } from './items.ts';
 import { type Settlements, settlementsOf } from './settlements.ts';
 
@@ -16,7 +16,9 @@ type Start = (values: () => readonly unknown[], args: readonly unknown[]) => Cal
 export const part = 'queues and brokers';
 const noArguments: readonly unknown[] = [];
 
-export const libraryProbesOf: (tracer: Tracer) => LibraryProbes = shared((tracer) => new LibraryProbes(settlementsOf(tracer), tracer.contract));
+export const libraryProbesOf: (tracer: Tracer) => LibraryProbes = shared(
+  (tracer) => new LibraryProbes(settlementsOf(tracer), tracer.contract),
+);
 
 /** No method throws. */
 export class LibraryProbes {
@@ -47,13 +49,18 @@ export class LibraryProbes {
   }
 
   /** The function that it returns throws what the handler throws. */
-  repeatable(call: Call, receiver: unknown, callee: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
+  repeatable(
+    call: Call,
+    receiver: unknown,
+    promiseClass: PromiseConstructor,
+    callee: (...args: unknown[]) => unknown,
+  ): (...args: unknown[]) => unknown {
     return (...args) => {
       const observe = (): CallObserver | undefined => {
         for (const each of args) call.arg(each);
         return call.start().observer;
       };
-      const handlerCall = { observe, take: () => void call.take(), invoke: () => apply(callee, receiver, args) };
+      const handlerCall = { promiseClass, observe, take: () => void call.take(), invoke: () => apply(callee, receiver, args) };
       return callWithInjector(findInjector(this.#contract), handlerCall);
     };
   }

@@ -136,7 +136,7 @@ function itemsOfEntries(key: unknown, entries: Operands): readonly Item[] {
 /** RESP 2 has a list of pairs, and RESP 3 a map. */
 function streamsIn(reply: unknown): readonly (readonly [key: unknown, entries: readonly Operands[]])[] {
   if (Array.isArray(reply)) return reply;
-  if (util.types.isMap(reply)) return [...reply];
+  if (util.types.isMap(reply)) return [...(reply as Map<unknown, readonly Operands[]>)];
   return isObject(reply) ? Object.entries(reply) : [];
 }
 

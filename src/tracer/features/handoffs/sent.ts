@@ -1,6 +1,6 @@
 // A send that has its record, and whose id or result is still to come.
 
-import type { EffectListener } from '../../../model/schedule/retries.ts';
+import type { ResponseListener } from '../../../model/schedule/retries.ts';
 import { nameError } from '../../base/describeError.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -12,11 +12,11 @@ export class Sent {
   readonly #keys: Keys;
   readonly #channel: Item;
   readonly #send: number;
-  readonly #onAdded: EffectListener | undefined;
+  readonly #onAdded: ResponseListener | undefined;
   #isSettled = false;
   #isDuplicate = false;
 
-  constructor(recorder: Recorder, keys: Keys, { channel, scope }: Item, send: number, onAdded?: EffectListener) {
+  constructor(recorder: Recorder, keys: Keys, { channel, scope }: Item, send: number, onAdded?: ResponseListener) {
     this.#onAdded = onAdded;
     this.#recorder = recorder;
     this.#keys = keys;

@@ -3,7 +3,7 @@
 import { codeIn } from '../../../model/facts/fields.ts';
 import { observationTypes } from '../../../model/facts/observations.ts';
 import { type CommandStep, commandRoles, commandSteps, type Service, services } from '../../../model/kinds/serviceKinds.ts';
-import type { EffectListener } from '../../../model/schedule/retries.ts';
+import type { ResponseListener } from '../../../model/schedule/retries.ts';
 import { minBlockedNs } from '../../../model/trace/commands.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
@@ -44,8 +44,8 @@ export interface SentCommand {
   isInTransaction: boolean;
   /** At level `watch`: the request or test in whose context it was written; 0 or less if unknown. */
   readonly activity: number;
-  /** Set if `explore --retry` wants to know when it has been committed. */
-  readonly onEffect: EffectListener | undefined;
+  /** Set if it belongs to a job that `explore --retry` disturbs. */
+  readonly onResponse: ResponseListener | undefined;
 }
 
 export interface Address {

@@ -3,6 +3,7 @@
 import type { LinkKind, LinkRole } from '../../../model/kinds/linkKinds.ts';
 import type { CommandStep } from '../../../model/kinds/serviceKinds.ts';
 import type { Injector } from '../../../model/schedule/retries.ts';
+import { hasInnerWrite } from '../../../model/trace/commandContent.ts';
 import { fail } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type Address, type CommandRecorder, type SentCommand, slowNs } from './commandRecorder.ts';
@@ -97,7 +98,7 @@ export class ServiceConnection implements Conversation {
       rows: 0,
       isInTransaction: false,
       activity: recorder.sampler?.activity.contextId ?? 0,
-      onEffect: statement?.role === 'write' || statement?.role === 'commit' ? injector?.startEffect() : undefined,
+      onResponse: injector?.expectResponse(),
     };
     this.#pending.add(command);
     commands.sent(this.#address, command);
@@ -154,10 +155,13 @@ export class ServiceConnection implements Conversation {
     this.#isFailing = false;
   }
 
-  #followWrites({ statement, error, isInTransaction, onEffect }: SentCommand): void {
-    // Within `MULTI`, the answer of a write does not say whether it will succeed.
-    this.#hasWritten ||= onEffect !== undefined && statement!.role === 'write' && !error;
-    if (this.#hasWritten && !isInTransaction && error === '') onEffect?.(statement!.name);
+  #followWrites({ statement, content, error, isInTransaction, onResponse }: SentCommand): void {
+    if (onResponse !== undefined && statement !== null) {
+      // Within `MULTI`, the answer of a write does not say whether it will succeed.
+      this.#hasWritten ||= !error && (statement.role === 'write' || hasInnerWrite(content?.shape ?? ''));
+      const isCommitted = this.#hasWritten && !isInTransaction && error === '' && statement.role !== 'rollback';
+      if (error === '') onResponse(isCommitted ? statement.name : undefined);
+    }
     this.#hasWritten &&= isInTransaction;
   }
 

@@ -45,6 +45,9 @@ const handlers = {
     isMailDown = false;
     throw new Error('The mail server is down');
   },
+  async inner() {
+    await query('WITH added AS (UPDATE points SET total = total + 5 RETURNING total) SELECT total FROM added');
+  },
 };
 await queues[library]('points', handlers[handler], Number(attempts));
 const [{ total }] = await query('SELECT total FROM points');
