@@ -35,7 +35,8 @@ export function findAborts(trace: Trace): readonly GiveUp[] {
   const timedOut = timersOfSignals(trace).map((block): GiveUp => {
     const timer = slices.task[block];
     const atNs = slices.startNs.at(block);
-    return { kind: 'timeout', thread: tasks.thread[timer], atNs, source: 0, block, request: -1, ...workOfTimer(trace, timer, atNs) };
+    const work = workOfTimer(trace, timer, atNs);
+    return { kind: 'timeout', isOfSignal: true, thread: tasks.thread[timer], atNs, source: 0, block, request: -1, ...work };
   });
   return [...called, ...timedOut];
 }

@@ -22,6 +22,8 @@ export interface GiveUp {
   readonly spans: readonly SpanIndex[];
   /** The call that has started them; −1 for a request. */
   readonly caller: TaskIndex;
+  /** Set for the timeout of an `AbortSignal.timeout`. */
+  readonly isOfSignal?: true;
   /** Set if only the order of their starts connects the tasks with the moment. */
   readonly isPresumed?: true;
 }

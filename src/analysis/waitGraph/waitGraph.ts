@@ -9,6 +9,7 @@ import { addCellLocks } from './addCellLocks.ts';
 import { addDelegations, addPresumedWaiters } from './addGenerators.ts';
 import { addLocks } from './addLocks.ts';
 import { addRemoteCalls } from './addRemoteCalls.ts';
+import { addSettlingJobs } from './addSettlingJobs.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
 import { unfinishedCalls } from './unfinishedCalls.ts';
@@ -24,6 +25,7 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
   addPromises(trace, graph);
   addDelegations(trace, graph);
   addLocks(trace, graph);
+  addSettlingJobs(trace, graph);
   addCellLocks(trace, graph);
   addThreads(trace, graph);
   addUnreadPipes(trace, graph);

@@ -17,6 +17,8 @@ export class WaitGraph {
   readonly holds: Map<WaitNode, readonly LockUse[]> = new Map();
   /** By task or promise that waits for a lock. */
   readonly requests: Map<WaitNode, LockUse> = new Map();
+  /** By promise: the queued job that would settle it. */
+  readonly settlingJobs: Map<WaitNode, LockUse> = new Map();
   /** Empty for a node that waits for something outside of the graph, such as a timer or a socket. */
   readonly needs: Edges = new Edges();
   /** The nodes for which one of their needs is enough. Without any, they can't go on. */

@@ -11,6 +11,7 @@ import { startOf } from './leases.ts';
 import { addLockSite, cluesOf, describeCall, isLimiter, type LockCall, methodOf, pathToLock, setsConcurrency } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
 import { planReceiver } from './receivers.ts';
+import { factsOfSettling } from './settledNames.ts';
 
 export function planJob(node: CallNode, walk: Walk): void {
   const limited = limitedFunctionOf(node, walk);
@@ -26,7 +27,7 @@ export function planJob(node: CallNode, walk: Walk): void {
   // The job evaluates the path again, so its variables must mean the same there.
   if (!start || path === null || declaresAny(job, new Set(path.replace(/".*?"/g, '').split(/[[\],]/)), false) || path.includes('\\'))
     return;
-  const site = addLockSite(call, node, walk);
+  const site = addLockSite(call, node, walk, factsOfSettling(job));
   planReceiver(call, site, 'job', walk);
   planProbe(node, 'jobQueued', site, path, walk);
   planProbe(start, job.async ? 'jobStarted' : 'jobReturned', site, path, walk);

@@ -66,11 +66,19 @@ export function describeAbandoned(trace: Trace, work: AbandonedWork): Found {
     location,
     count: 1,
     message: sentencesOf(trace, work, subject, call).reduce((all, each) => translatableText('{0} {1}', all, each)),
-    suggestion: suggestions[giveUp.kind],
+    suggestion: suggestionFor(work, call),
     evidence: evidenceOf(trace, work, call),
     related: related.filter((each) => each.location.file !== location?.file || each.location.line !== location.line),
     explains: symptomsOf(trace, work),
   };
+}
+
+/** A program that has a signal is not told to create one, and a call of a package that has got it is not told to pass it. */
+function suggestionFor({ giveUp }: AbandonedWork, call: TaskIndex): TranslatableText {
+  const hasSignal = giveUp.kind === 'abort' || giveUp.isOfSignal === true;
+  if (!hasSignal) return suggestions[giveUp.kind];
+  const isInPackage = call < 0 && giveUp.caller >= 0;
+  return isInPackage ? translatableText('The signal did not stop this operation at once. Make it safe to run twice.') : suggestions.abort;
 }
 
 function at(location: SourceLocation | null | undefined, message: TranslatableText): Found['related'] {

@@ -60,7 +60,7 @@ function heldFromNs(trace: Trace, { kind, holder, requestedNs, grantedNs }: Lock
   return first === undefined ? grantedNs : Math.min(grantedNs, trace.slices.startNs.at(first));
 }
 
-/** A party begins after each lock, and at each task that the holder of a lock has not called. */
+/** A party begins after each lock, at each task that the holder of a lock has not called, and at the job that would settle a promise. */
 function membersOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly Member[] {
   const nodes = rotated(cycle, (node) => graph.holds.has(node));
   const members: Member[] = [];
@@ -74,6 +74,8 @@ function membersOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly Membe
       if (isPart) last.source = sourceOfWait(graph, node);
       else members.push({ task, source: sourceOfWait(graph, node) });
     }
+    const settling = graph.settlingJobs.get(node);
+    if (settling !== undefined) members.push({ task: settling.requester, source: settling.source });
     if (request !== undefined && members.length > 0) Object.assign(members.at(-1)!, { wants: request, source: request.source });
   }
   return members;

@@ -27,6 +27,7 @@ import { findDeadlocks, NodeSet, waitingBehind } from '../../waitGraph/reachable
 import { waitGraphOf } from '../../waitGraph/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../waitGraph/waitNode.ts';
 import { nameOfCall, partiesOf } from './parties.ts';
+import { describeSettlingJob } from './settlingJob.ts';
 import { describeLastSleepers, describeMissedNotify, sleepersText } from './sleepers.ts';
 
 /** A participant, and where it waits for the next one. */
@@ -44,7 +45,7 @@ export const deadlock: Rule = {
   help: [
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, [Web Locks, `Atomics` and messages](docs/guides/hangs-and-leaks.md#locks). Reports and the timeline draw it: each party with its request or test, the lock that it holds, and the one that it wants. The locks are numbered, because the same call can lead to different ones.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
-    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, also by `using` or a `DisposableStack` that is declared with it, or a job that is passed to a lock, queue or limiter. The job is an arrow function, which may return a chain of `then`, or an async function of the same file. A cycle of `then` without an async function or a limiter is not reported. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)`, `new PQueue()` or `util.throttle` with the option `concurrency`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+    'Locks are recognized by their calls in your code: an awaited call with its release in the same function, also by `using` or a `DisposableStack` that is declared with it, or a job that is passed to a lock, queue or limiter. The job is an arrow function, which may return a chain of `then`, or an async function of the same file. A cycle of `then` without an async function or a limiter is not reported. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)`, `new PQueue()` or `util.throttle` with the option `concurrency`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A job that awaits or returns a promise also waits for a later job that calls `resolve` on the variable or field that retains this promise, if the caller of the later job has created it. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
     "A lock can be computed, as in `forks[right(i)].acquire()`. A function is taken to return the same lock for the same arguments. A key that a function computes, as in `locks.acquire(keyOf(i))`, is known only by that function's arguments, so such a cycle can be missed. If a computed lock lacks the method, the `TypeError` says `(intermediate value)` in place of your expression.",
     'If a program exits by itself, as with `process.exit()`, a cycle of mutexes counts as soon as the event loop has begun another callback. The calls must have waited for 100 ms if the program still runs or was killed, or if a waiting function has just started a timer or I/O that is still pending, such as the timeout of its request. After that time, the cycle is reported even if a timeout would end it later. Semaphores, pools and limiters, such as nested calls of `p-limit`, must have waited for a second, unless the program has run out of work. A job with an empty body, as in `runExclusive(async () => {})`, is not recognized.',
     'No lock has to be recognized if workers sleep in `Atomics.wait` without a timeout, and no other thread has anything left to do. The finding then has the line of each sleep, and a call of `Atomics.notify` that woke only some of the threads there. An idle pool is left to [keeps-process-open](keeps-process-open.md): its workers sleep in a package, or were last woken by the thread that started them, or are not known to have been woken, although that thread has called `Atomics.notify` or they wait in a loop such as `while (true)`.',
@@ -101,6 +102,7 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
   return {
     ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),
     ...(isOrderKnown ? explain(trace, steps, locks) : { message: sleepersText(sleepers.length) }),
+    ...describeSettlingJob(graph, cycle),
     ...(parties.length > 0 && { cycle: parties }),
     severity: 'error',
     count: 1,
