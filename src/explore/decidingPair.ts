@@ -1,6 +1,6 @@
 // Finds the two steps whose order decides between passing and failing.
 
-import { isBackground, type ScheduleStep, siteOf, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
+import { isBackground, type ScheduleStep, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import type { Run } from './run.ts';
 
 export interface DecidingPair {
@@ -31,27 +31,6 @@ export function findDecidingPair(failingRun: Run, passingRun: Run, samples: read
       if (orders.every(({ hasFailed, positions }) => isBefore(positions, first.lineage, second.lineage) !== !hasFailed))
         return { first, second, failing, passing };
     }
-  }
-  return null;
-}
-
-/** Returns the first step that differs between the runs, if only its number of bytes does, and that agrees with all `samples`. */
-export function findJoinedChunk(
-  failingRun: Run,
-  passingRun: Run,
-  samples: readonly Run[],
-): { readonly thread: ThreadSchedule; readonly step: ScheduleStep } | null {
-  for (const thread of failingRun.schedule.threads) {
-    const stepsOf = ({ schedule }: Run): readonly ScheduleStep[] =>
-      schedule.threads.filter(({ name }) => name === thread.name).flatMap(userSteps);
-    const usual = stepsOf(passingRun);
-    const step = userSteps(thread).find(
-      ({ lineage, data }, index) => lineage !== usual[index]?.lineage || data?.[0] !== usual[index].data?.[0],
-    );
-    const lengthIn = (run: Run): number | undefined => stepsOf(run).find(({ lineage }) => lineage === step?.lineage)?.data?.[0];
-    const usualLength = lengthIn(passingRun);
-    if (step === undefined || usualLength === undefined || step.data?.[0] === usualLength) continue;
-    if (samples.every((run) => (lengthIn(run) === usualLength) === (run.failure === null))) return { thread, step };
   }
   return null;
 }

@@ -4,9 +4,10 @@ import type { DecidingEvent, FailureExplanation } from '../model/schedule/report
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import type { Readings } from '../model/schedule/ticks.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
-import { type DecidingPair, findDecidingPair, findJoinedChunk } from './decidingPair.ts';
+import { type DecidingPair, findDecidingPair } from './decidingPair.ts';
 import { describeAlike, describeCall, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
 import { explainTick } from './explainTick.ts';
+import { findJoinedChunk } from './joinedChunk.ts';
 import type { Run } from './run.ts';
 import { type Delay, delaysOf, isPause, sumOf } from './shrink.ts';
 

@@ -7,12 +7,14 @@ import { type TranslatableText, translatableText } from '../model/texts/translat
 import { type CommandAim, planOfAim } from './commands/aimCommands.ts';
 import { CommandAims } from './commands/commandAims.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
+import { findDelayedCommands } from './commands/delayedCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { aimTicks, withNewSecond } from './newSecond.ts';
 import { outcomeOfRun } from './outcomeOfRun.ts';
 import { Outcomes } from './outcomes.ts';
 import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
+import { planSlowLines } from './slowLines.ts';
 import { aimDelays, planFor } from './strategies.ts';
 
 export interface SearchOptions {
@@ -46,8 +48,10 @@ interface ChangedRun {
   readonly commandAim: CommandAim | undefined;
 }
 
-/** A command that fails in the baseline run and in this many others is not flaky. */
+/** A command that fails in this many runs, and with each of its lines slow, is not flaky. */
 const maxRunsWithoutPass = 24;
+/** The slow lines come after this many runs have failed. The result of a single delay is easier to explain. */
+const runsBeforeSlowLines = 6;
 /** Variables are recorded after this many runs have passed, if as many are left. That costs more than an early failure should. */
 const runsBeforeVariables = 6;
 /** After this many failures that their delays don't repeat, the search for one that they do ends. */
@@ -82,6 +86,8 @@ export class Exploration {
   #runsAlone = false;
   #aims: Delay[] = [];
   #commandAims: CommandAims | undefined;
+  #slowLines: Plan[] = [];
+  #maxRunsWithoutPass = maxRunsWithoutPass;
   #seedCount = 0;
   #unshrinkable = 0;
   #hasFailed = false;
@@ -112,6 +118,8 @@ export class Exploration {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
     this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
     this.#commandAims = new CommandAims(this.baseline!);
+    if (!this.hasPassed) this.#slowLines = planSlowLines(this.baseline!.schedule);
+    this.#maxRunsWithoutPass += this.#slowLines.length;
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found === undefined) continue;
@@ -147,7 +155,7 @@ export class Exploration {
   #mayContinue(started: number): boolean {
     const maxRuns = Math.min(
       this.#options.maxRuns ?? Number.POSITIVE_INFINITY,
-      this.hasPassed ? Number.POSITIVE_INFINITY : maxRunsWithoutPass,
+      this.hasPassed ? Number.POSITIVE_INFINITY : this.#maxRunsWithoutPass,
     );
     return started < maxRuns && this.#unshrinkable < maxUnshrinkable && !this.#options.isTimeUp();
   }
@@ -159,11 +167,8 @@ export class Exploration {
     let started = this.runs;
     const work = async (job: number): Promise<void> => {
       while (job < this.#jobs && changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const commandAim = this.#commandAims!.next();
-        const aim = started++ % 2 === 1 && !commandAim ? this.#aims.shift() : undefined;
-        const seed = this.#options.seed + (aim || commandAim ? 0 : ++this.#seedCount);
-        const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
-        const run = this.#count(await this.#run(aimed ?? planFor(seed, baseline.schedule), { usesSourceMaps: false }));
+        const { seed, plan, commandAim } = this.#planRun(started++, baseline);
+        const run = this.#count(await this.#run(plan, { usesSourceMaps: false }));
         if (commandAim) this.#commandAims!.noteRun(commandAim, run);
         if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
         if (this.runs === runsBeforeVariables) await this.#aimAtVariables(baseline);
@@ -173,6 +178,15 @@ export class Exploration {
     await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
     if (errors.length > 0) throw errors[0];
     return changed.sort((a, b) => a.seed - b.seed)[0];
+  }
+
+  #planRun(started: number, baseline: Run): Omit<ChangedRun, 'run'> & { readonly plan: Plan } {
+    const slowLine = started >= runsBeforeSlowLines ? this.#slowLines.shift() : undefined;
+    const commandAim = slowLine ? undefined : this.#commandAims!.next();
+    const aim = started % 2 === 1 && !slowLine && !commandAim ? this.#aims.shift() : undefined;
+    const seed = this.#options.seed + (slowLine || aim || commandAim ? 0 : ++this.#seedCount);
+    const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
+    return { seed, commandAim, plan: slowLine ?? aimed ?? planFor(seed, baseline.schedule) };
   }
 
   async #aimAtVariables(baseline: Run): Promise<void> {
@@ -187,6 +201,8 @@ export class Exploration {
     const explains = async (aim: CommandAim, aimed: Run): Promise<boolean> =>
       this.#keepCommands(await findDecidingCommands(aim, aimed, run));
     if (commandAim !== undefined && (await explains(commandAim, found))) return true;
+    if (commandAim === undefined && found.failure === null && (await this.#keepCommands(await findDelayedCommands(found, run))))
+      return true;
     const suspects = await this.#commandAims!.suspectsFor(found, this.#runner);
     for (const aim of new Set(commandAim === undefined ? suspects : [commandAim, ...suspects])) {
       const repeated = await run(planOfAim(this.#options.seed, aim));

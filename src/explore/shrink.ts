@@ -5,7 +5,7 @@ import { beforeStart, type Schedule, type ScheduleStep, type ThreadSchedule } fr
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type Readings, readingsOfTick } from '../model/schedule/ticks.ts';
 import { delayPast, predictDuration, readsClock, resolutionMs } from './crossings.ts';
-import { findDecidingPair, isBefore, namedSteps, positionsOf } from './decidingPair.ts';
+import { type DecidingPair, findDecidingPair, isBefore, lineOf, namedSteps, positionsOf } from './decidingPair.ts';
 import { removeUnneeded } from './removeUnneeded.ts';
 import { byOutcome, haveSameOutcome, type Run } from './run.ts';
 import { widenTick } from './widenTick.ts';
@@ -110,8 +110,9 @@ export class Shrinker {
       const run = await this.#run(planOf(this.changed.schedule.seed, [...delays, ...late]));
       const positions = positionsOf(run.schedule.threads.find(({ name }) => name === thread.name)?.steps ?? []);
       const isRestored = isBefore(positions, overtaken.lineage, ahead.lineage) === true;
-      if (!isRestored || !haveSameOutcome(run, this.changed))
-        return late.length === 1 || (isRestored && haveSameOutcome(run, this.unchanged));
+      if (!isRestored) return late.length === 1 && standsWithoutControl(pair, haveSameOutcome(run, this.changed));
+      if (haveSameOutcome(run, this.unchanged)) return true;
+      if (!haveSameOutcome(run, this.changed)) return late.length === 1 && timersOf(pair).length === 0;
       this.samples.push(run);
     }
     return false;
@@ -169,6 +170,26 @@ export class Shrinker {
       if ((run.failure === null) === (this.unchanged.failure === null)) this.unchanged = run;
     }
   }
+}
+
+/**
+ * For a pair whose usual order the control run could not restore. A timer counts only if that run has kept the outcome too, and if its
+ * line fired once: any delay moves a step past some turn of a loop.
+ */
+function standsWithoutControl(pair: DecidingPair, hasKeptOutcome: boolean): boolean {
+  const firesOnce = ([thread, timer]: TimerStep): boolean =>
+    thread.steps.every((step) => step === timer || step.kind !== 'timer' || lineOf(thread, step) !== lineOf(thread, timer));
+  return timersOf(pair).every((timer) => hasKeptOutcome && firesOnce(timer));
+}
+
+type TimerStep = readonly [ThreadSchedule, ScheduleStep];
+
+function timersOf({ failing, first, passing, second }: DecidingPair): readonly TimerStep[] {
+  const steps: readonly TimerStep[] = [
+    [failing, first],
+    [passing, second],
+  ];
+  return steps.filter(([, { kind }]) => kind === 'timer');
 }
 
 /** The delay that makes a step late. One that can't be slow itself, such as the closing of a pipe, is late if its cause is. */

@@ -92,7 +92,8 @@ function verdictOfDelays(report: DelaysReport): readonly Paragraph[] {
       const note = story.order === null ? t('Canceled before its cause was found.') : t('The search was canceled.');
       const canceled = report.isCanceled ? [{ text: note }] : [];
       const text = t('Found a failure in {0} ({1}).', schedules, t('seed {0}, {1}', String(seed), duration));
-      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...caveats, ...canceled], orderLines(story), delayLines(story)];
+      const cause = [...orderLines(story), ...passingLines(report, story)];
+      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...caveats, ...canceled], cause, delayLines(story)];
     }
     case 'alwaysFails': {
       const text = t('It failed every time, in {0} ({1}).', schedules, duration);
@@ -170,6 +171,11 @@ function orderLines({ sentence, order }: FailureExplanation): Paragraph {
     return { text: place === null ? '' : label, editorText: translateText(text), kind: 'step', place, storyIndex };
   });
   return [{ text: translateText(sentence), editorText: t('It fails in this order:'), emphasis: 'heading' }, ...steps];
+}
+
+function passingLines({ failsWithoutDelays }: DelaysReport, { order }: FailureExplanation): Paragraph {
+  if (!failsWithoutDelays || order === null) return [];
+  return [{ text: t('That order needs no delay. The search made the program pass by reversing it.') }];
 }
 
 function delayLines({ order, delays }: FailureExplanation): Paragraph {

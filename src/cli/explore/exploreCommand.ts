@@ -75,6 +75,7 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
     realFiles: command.limits.realFiles,
     servers: command.servers.all.map((server) => (isFinal ? server : { ...server, runs: undefined })),
     hasReset: request.reset !== undefined,
+    ...(exploration.baseline?.failure && { failsWithoutDelays: true }),
     hasFailedOnUsedData: exploration.hasFailedOnUsedData,
     file: saving.pathIfSaved(path),
     unsaved: saving.problem,

@@ -14,7 +14,7 @@ import { type CommandAim, type LateWrite, planOfAim } from './aimCommands.ts';
 import { findAnswer, findEffects, findSlowCause } from './causes.ts';
 import { arrivesBefore, conflict, type OrderedCommand, orderedCommands, shareConnection } from './orderedCommands.ts';
 
-interface DecidingCommands {
+export interface DecidingCommands {
   readonly failing: Run;
   readonly passing: Run;
   readonly story: FailureExplanation;
@@ -28,7 +28,7 @@ interface Side {
   readonly second: OrderedCommand | undefined;
 }
 
-type RunPlan = (plan: Plan) => Promise<Run>;
+export type RunPlan = (plan: Plan) => Promise<Run>;
 
 /** The rival is late in the control, or it would race with what follows the held command, such as its COMMIT. */
 const headStartMs = 300;

@@ -186,6 +186,8 @@ export interface RealRuns {
 
 /** A preliminary report has no outcomes yet, and no `fitsAllOrders`. */
 interface DelaysSearch extends Search, RealRuns, Partial<ListedOutcomes> {
+  /** Set if the run without delays has failed, so that the search has looked for an order that passes. */
+  readonly failsWithoutDelays?: true;
   /** Whether the first order has passed, and then failed on a server that other runs had used. */
   readonly hasFailedOnUsedData: boolean;
   /** Whether the program is small, and has used nothing that `--all` could not order. */
