@@ -7,7 +7,7 @@ import { taskKinds } from '../../model/vocabulary.ts';
 import { blocksOf, type Point, pointOfEvent, threadOfSlice } from '../blocks/blocks.ts';
 import type { ClockIndex } from '../clocks/clocks.ts';
 import { edgesUpTo } from '../clocks/crossThreadEdges.ts';
-import { traceHas } from '../coverage.ts';
+import { threadHas, traceHas } from '../coverage.ts';
 import { partWithContacts } from '../runContacts.ts';
 import { type Hop, hopsInto } from './hops.ts';
 import { arrivalStep, type ChainStep } from './step.ts';
@@ -39,7 +39,10 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
   if (from !== null && from.block === to?.block)
     return { kind: to.atNs === trace.events.timeNs.at(second) ? 'synchronous' : 'undecided', steps: [] };
   const path = from === null || to === null ? 'undecided' : searchPath(trace, from, to);
-  if (typeof path === 'string') return { kind: path, steps: edgesBetween(clocks, first, second) };
+  if (typeof path === 'string') {
+    const isKnown = path === 'scheduled' && hasWholeLives(trace, from!, to!);
+    return { kind: isKnown ? 'scheduled' : 'undecided', steps: edgesBetween(clocks, first, second) };
+  }
   const hops: Hop[] = [];
   for (let at: Path | null = path; at !== null; at = at.rest) hops.push(at.hop);
   const collector = new StepCollector(trace);
@@ -48,6 +51,24 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
     collector.follow(hops[at]);
   }
   return { kind: 'causal', steps: collector.steps.reverse() };
+}
+
+/** Whether a chain of recorded causes leads from one point to a later one. A thread that was killed afterwards has all of these records. */
+export function orderOfPoints(trace: Trace, from: Point, to: Point): 'ordered' | 'unordered' | 'undecided' {
+  const [fromThread, toThread] = [threadOfSlice(trace, from.block), threadOfSlice(trace, to.block)];
+  if (from.block === to.block) return 'ordered';
+  // An untraced shell can have started one program after the other.
+  if (trace.threads[fromThread].endNs < trace.threads[toThread].startNs) return 'ordered';
+  if (!threadHas(trace, fromThread, 'all records') || !threadHas(trace, toThread, 'all records')) return 'undecided';
+  const path = searchPath(trace, from, to);
+  if (typeof path !== 'string') return 'ordered';
+  const isKnown = path === 'scheduled' && traceHas(partWithContacts(trace, [fromThread, toThread]), 'all records');
+  return isKnown ? 'unordered' : 'undecided';
+}
+
+function hasWholeLives(trace: Trace, from: Point, to: Point): boolean {
+  const part = partWithContacts(trace, [threadOfSlice(trace, from.block), threadOfSlice(trace, to.block)]);
+  return traceHas(part, 'level full') && traceHas(part, 'whole life');
 }
 
 /** Depth first, back from `to`, and the latest hop first: if the chain of causes of `to` passes `from`, that is the path. */
@@ -74,9 +95,7 @@ function searchPath(trace: Trace, from: Point, to: Point): Path | null | 'schedu
     reachedNs.set(hop.block, atNs);
     expand({ block: hop.block, atNs }, path);
   }
-  if (fromStart !== undefined) return fromStart;
-  const part = partWithContacts(trace, [threadOfSlice(trace, from.block), threadOfSlice(trace, to.block)]);
-  return traceHas(part, 'level full') && traceHas(part, 'whole life') ? 'scheduled' : 'undecided';
+  return fromStart === undefined ? 'scheduled' : fromStart;
 }
 
 /** The top-level code of a thread runs before all its callbacks, even those whose creation was not recorded. */

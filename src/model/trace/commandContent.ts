@@ -37,6 +37,9 @@ export interface CommandContent {
   readonly columns: readonly string[];
   /** The first rows of the result. */
   readonly cells: readonly (readonly ValueHash[])[];
-  /** How many rows it has returned, or has matched for a change; −1 if unknown. For Redis, 0 if the reply is nil, empty or 0, and else 1. */
+  /**
+   * How many rows it has returned, or has matched for a change; −1 if unknown. For Redis, 0 if the reply is nil, empty or 0, and else 1.
+   * For `PUBLISH`, the number of receivers.
+   */
   readonly count: number;
 }

@@ -3,6 +3,7 @@
 //     set nx px px 100 nx      SET $1 $2 PX $3 NX      a word is an option only where the command takes one
 //     EVAL script 1 key arg    EVAL $1                 only the keys of a script
 //     EVALSHA hash 1 key       EVALSHA BullMQ $1       and the library, if the script is one of its queue's
+//     PUBLISH news hello       PUBLISH $1              only the channel, and the number of receivers
 //     AUTH ann secret          AUTH                    only the verb of a command that uses no data
 
 import { nullHash, unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
@@ -42,6 +43,10 @@ const operandsOfOption: Readonly<Record<string, number>> = {
 const scripts: ReadonlySet<string> = new Set('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO'.split(' '));
 /** These use data, although their role does not say so. */
 const otherDataVerbs: ReadonlySet<string> = new Set('SELECT WATCH LPOP RPOP SPOP LMOVE RPOPLPUSH ZPOPMIN ZPOPMAX'.split(' '));
+/** The number of their arguments that are channels. */
+const channelsOfVerb: ReadonlyMap<string, number> = new Map(
+  Object.entries({ PUBLISH: 1, SPUBLISH: 1, SUBSCRIBE: maxInputs, SSUBSCRIBE: maxInputs }),
+);
 const scriptArgument = 1;
 const firstKeyOfScript = 3;
 /** A longer list is unknown. */
@@ -64,7 +69,8 @@ export class RedisContent {
   #nextOption = 0;
   // The reply that is being read.
   #replyHash = nullHash;
-  #isZero = false;
+  /** −1 unless the reply is one integer. */
+  #integer = -1;
 
   constructor(tools: ContentTools) {
     this.#tools = tools;
@@ -79,7 +85,7 @@ export class RedisContent {
     this.#inputs = [];
     this.#isScript = scripts.has(name);
     const hasData = role === 'read' || role === 'write' || role === 'blocking' || this.#isScript || otherDataVerbs.has(name);
-    this.#lastArgument = hasData ? maxInputs : 0;
+    this.#lastArgument = hasData ? maxInputs : (channelsOfVerb.get(name) ?? 0);
     this.#options = optionsOfVerb.get(name);
     this.#nextOption = this.#options?.start ?? 0;
   }
@@ -132,7 +138,7 @@ export class RedisContent {
   addReplyItem(index: number, text: string, length: number, isInteger: boolean): void {
     if (!this.wantsReplyItem(index)) return;
     const hash = this.#hashOf(text, length);
-    this.#isZero = index < 0 && isInteger && text === '0';
+    this.#integer = index < 0 && isInteger ? +text : -1;
     this.#replyHash = index < 0 || hash === unknownHash ? hash : this.#tools.hasher.ofPair(this.#replyHash, hash);
   }
 
@@ -147,8 +153,12 @@ export class RedisContent {
     // A SELECT before it may have been answered since it was sent.
     draft.database = this.#database;
     if (!hasRun || !hasData) return;
+    if (channelsOfVerb.has(name)) {
+      draft.count = this.#integer;
+      return;
+    }
     draft.columns = 'value,';
-    draft.count = hash === nullHash || this.#isZero ? 0 : 1;
+    draft.count = hash === nullHash || this.#integer === 0 ? 0 : 1;
     if (hash !== nullHash) draft.cells[0] = hash;
   }
 

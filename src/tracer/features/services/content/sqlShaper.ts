@@ -72,6 +72,13 @@ function isScope(word: string): boolean {
   return word.toUpperCase() === 'SESSION' || word.toUpperCase() === 'LOCAL';
 }
 
+/** For the words after `SET` or `RESET`, which can start with a scope. `SET PASSWORD` of MySQL changes an account, and no setting. */
+function isNameOfSetting(words: string): boolean {
+  const space = words.indexOf(' ');
+  const name = words.slice(space + 1);
+  return (space < 0 || isScope(words.slice(0, space))) && isIdentifier(name) && name.toUpperCase() !== 'PASSWORD';
+}
+
 class ShapeBuilder {
   readonly #tokens: SqlTokens;
   readonly #dialect: Dialect;
@@ -105,6 +112,7 @@ class ShapeBuilder {
     for (let token = tokens.next(); token !== 'end'; token = tokens.next()) {
       if (token === 'unsure') return unreadable;
       if (token === 'symbol' && tokens.text === ';') {
+        this.#keepReset();
         this.#append(';');
         this.#part = 'before verb';
         this.#isInSetConfig = false;
@@ -115,6 +123,7 @@ class ShapeBuilder {
       else if (this.#part === 'after verb') this.#addToStart(token, tokens.text);
       else if (this.#part === 'before verb' && !this.#start(token, tokens.text)) return unreadable;
     }
+    this.#keepReset();
     return { text: this.#text, hasData: this.#hasData, slots: this.#slots, array: this.#arrayParameter() };
   }
 
@@ -140,18 +149,27 @@ class ShapeBuilder {
   #addToStart(token: Token, text: string): void {
     const isSetting = this.#verb === 'SET' || this.#verb === 'RESET';
     const name = this.#words.slice(this.#words.lastIndexOf(' ') + 1);
+    const earlierWords = this.#words;
     const isFirstName = this.#words === '' || isScope(name);
     this.#words += this.#words !== '' && this.#tokens.isAfterSpace ? ` ${text}` : text;
     const start = token === 'word' ? `${this.#verb} ${this.#words.toUpperCase()}` : '';
     if (shapedStarts.has(start)) this.#keepStart('shaped');
     else if (tableStarts.has(start)) this.#keepStart('table');
     else if (!isSetting) this.#part = 'omitted';
+    else if (this.#verb === 'SET' && (text === '=' || text.toUpperCase() === 'TO') && isNameOfSetting(earlierWords))
+      this.#keepStart('value');
     else if (token === 'name' || token === 'word') {
       const setting = text.toLowerCase() === 'authorization' ? 'session_authorization' : text.toLowerCase();
       if (name === '@' || (isFirstName && choosesRows(setting))) this.#keepStart('value');
       else if (!isFirstName) this.#part = 'omitted';
     } else if (token === 'symbol' && text === '.' && this.#dialect === 'Postgres') this.#keepStart('setting');
     else if (this.#words !== '@') this.#part = 'omitted';
+  }
+
+  /** Only the end of the statement shows that its last word was the whole name. */
+  #keepReset(): void {
+    if (this.#part === 'after verb' && this.#verb === 'RESET' && this.#dialect === 'Postgres' && isNameOfSetting(this.#words))
+      this.#keepStart('value');
   }
 
   #keepStart(part: 'shaped' | 'table' | 'setting' | 'value'): void {

@@ -1,0 +1,86 @@
+// Decides whether two uses of a resource conflict, and whether a recorded cause orders them.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { callsOf } from '../attribution/commandCalls.ts';
+import { hasFailed } from '../attribution/commandFacts.ts';
+import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
+import { orderOfPoints } from '../causes/findConnection.ts';
+import { conflictOfCommands } from '../databases/conflicts.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import type { Resource, Use } from './resource.ts';
+
+/** A use is compared with this many on each side. Beyond them, its neighbor is unknown. */
+const maxNeighbors = 128;
+/** A search that ends without an answer has taken its full time. After this many, all further answers are "unknown". */
+const maxUndecided = 20;
+
+const budgetOf = oncePerTrace(() => ({ undecided: maxUndecided }));
+
+export function isChange({ verb }: Use): boolean {
+  return verb === 'write' || verb === 'append' || verb === 'lock' || verb === 'close';
+}
+
+/** The nearest use before or after `uses[at]` that changes what this one uses. */
+export function findNearestChange(trace: Trace, { uses }: Resource, at: number, direction: -1 | 1): Use | undefined {
+  for (let distance = 1; distance <= maxNeighbors; distance++) {
+    const other = uses[at + direction * distance];
+    if (other === undefined) break;
+    if (isChange(other) && isInConflict(trace, uses[at], other)) return other;
+  }
+  return undefined;
+}
+
+/** Whether a use is in conflict with a change. A lock of a row does not keep a plain read from it. */
+function isInConflict(trace: Trace, use: Use, change: Use): boolean {
+  if (use.verb === change.verb && (use.verb === 'append' || use.verb === 'close')) return false;
+  if (use.command === undefined || change.command === undefined) return true;
+  if (hasFailed(trace, change.command) || (use.verb === 'read' && change.verb === 'lock')) return false;
+  return conflictOfCommands(trace, use.command, change.command) === 'same row';
+}
+
+/** True only if the trace shows that nothing made `later` wait for `earlier`. */
+export function areUnordered(trace: Trace, resource: Resource, earlier: Use, later: Use): boolean {
+  if (earlier.task < 0 || later.task < 0 || earlier.task === later.task) return false;
+  const start = startOf(trace, later);
+  return !hasSeenChange(trace, resource, earlier, later) && endsOf(trace, earlier).every((end) => isUnorderedWith(trace, end, start));
+}
+
+/** True only if the trace shows that no cause leads from one point to a later one. */
+export function isUnorderedWith(trace: Trace, from: Point | null, to: Point | null): boolean {
+  const budget = budgetOf(trace);
+  if (from === null || to === null || budget.undecided === 0) return false;
+  const order = orderOfPoints(trace, from, to);
+  if (order === 'undecided') budget.undecided--;
+  return order === 'unordered';
+}
+
+/** Where its call asked for it. A pool can send a command much later, and because of another call. */
+function startOf(trace: Trace, { command, task, startNs }: Use): Point | null {
+  const wait = (command && callsOf(trace).byCommand.get(command)?.wait) ?? -1;
+  return pointOfTask(trace, task, wait < 0 ? Math.min(command?.asker?.atNs ?? startNs, startNs) : trace.waits.startNs.at(wait));
+}
+
+/** The points from which its call knows that it is done. Empty for a command without a response. */
+function endsOf(trace: Trace, { command, task, endNs }: Use): readonly (Point | null)[] {
+  if (!Number.isFinite(endNs)) return [];
+  if (command === undefined || command.service === 'SQLite') return [pointOfTask(trace, task, endNs)];
+  const resumedNs = trace.waits.endNs.at(callsOf(trace).byCommand.get(command)!.wait);
+  const ends = [
+    ...(command.settle < 0 ? [] : [pointOfEvent(trace, command.settle)]),
+    ...(resumedNs >= 0 ? [pointOfTask(trace, task, resumedNs)] : []),
+  ];
+  return ends.length === 0 ? [null] : ends;
+}
+
+/** A table or a file can carry a message: a call that reads a change and then acts is ordered after it, although no record links them. */
+function hasSeenChange(trace: Trace, { uses }: Resource, change: Use, later: Use): boolean {
+  if (later.verb === 'read') return false;
+  const first = countBefore(uses.length, (at) => uses[at].startNs < change.endNs);
+  const start = startOf(trace, later);
+  return uses.slice(first, first + maxNeighbors).some((read) => {
+    const isBetween = (read.verb === 'read' || read.verb === 'lock') && read !== later && read.endNs <= later.startNs;
+    if (!isBetween || read.task < 0 || !isInConflict(trace, read, change)) return false;
+    return read.task === later.task || !endsOf(trace, read).every((end) => isUnorderedWith(trace, end, start));
+  });
+}

@@ -1,0 +1,37 @@
+// A shared resource is what several calls can use, in any process of a run. Its uses say who did what, and never with which value.
+
+import type { Command } from '../../model/trace/commands.ts';
+import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+
+/** `table` stands for its rows. `key` and `channel` are those of Redis, and `connection` is one to any service. */
+export type ResourceKind = 'table' | 'key' | 'channel' | 'connection' | 'file' | 'stream' | 'lock';
+
+export interface Resource {
+  readonly kind: ResourceKind;
+  /** The table, the service, the path of the file, the class of the stream, or the call of the lock. */
+  readonly name: string;
+  /** The line that created a stream; null for other kinds. */
+  readonly location: SourceLocation | null;
+  /** In the order of their starts. */
+  readonly uses: readonly Use[];
+}
+
+/** The order of two uses with `append` changes no result. `set` changes a setting of a connection, and `send` is any other command on it. */
+export type Verb = 'read' | 'write' | 'append' | 'lock' | 'publish' | 'subscribe' | 'set' | 'send' | 'close';
+
+export interface Use {
+  readonly verb: Verb;
+  readonly thread: ThreadIndex;
+  /** The call for which it was made; −1 if unknown. */
+  readonly task: TaskIndex;
+  /** 0 if only the task is known, and for a command, which has its own line. */
+  readonly source: SourceIndex;
+  readonly startNs: Nanoseconds;
+  /** The response to a command, or the grant of a lock. Infinite if that has not happened, and equal to the start for other uses. */
+  readonly endNs: Nanoseconds;
+  readonly command?: Command;
+  /** Only for a lock. Infinite if it was not released. */
+  readonly releasedNs?: Nanoseconds;
+}

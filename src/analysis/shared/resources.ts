@@ -1,0 +1,59 @@
+// The one list of what the calls of a run share: rows, keys, channels, connections, files, streams and locks.
+
+import type { ThingStep } from '../../model/kinds/thingKinds.ts';
+import { nameOfSource } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { filesOf } from '../things/files.ts';
+import { recordedThingsOf } from '../things/recordedThings.ts';
+import type { HistoryEntry, Thing } from '../things/thing.ts';
+import type { Lock } from '../waitGraph/lock.ts';
+import { locksOf } from '../waitGraph/lockUses.ts';
+import { connectionResourcesOf, dataResourcesOf } from './commandResources.ts';
+import type { Resource, Use, Verb } from './resource.ts';
+
+/** A stream keeps the order of its writes, so two of them don't conflict. */
+const streamVerbs: Readonly<Partial<Record<ThingStep, Verb>>> = { write: 'append', listen: 'read', end: 'close', destroy: 'close' };
+
+/** O(commands + observations) once per trace. Only a failure and a request for a history need it. */
+export const resourcesOf: (trace: Trace) => readonly Resource[] = oncePerTrace((trace) => [
+  ...dataResourcesOf(trace),
+  ...connectionResourcesOf(trace),
+  ...filesOf(trace).map((file) => resourceOfThing(trace, 'file', file, fileVerbOf)),
+  ...recordedThingsOf(trace).flatMap((thing) => (thing.kind === 'stream' ? resourceOfThing(trace, 'stream', thing, streamVerbOf) : [])),
+  ...locksOf(trace).flatMap((lock) => (lock.uses.length > 1 ? resourceOfLock(trace, lock) : [])),
+]);
+
+function resourceOfThing(trace: Trace, kind: 'file' | 'stream', thing: Thing, verbOf: (step: HistoryEntry) => Verb | undefined): Resource {
+  const uses = thing.steps.flatMap((step): readonly Use[] => {
+    const { task, source, timeNs } = step;
+    const verb = task < 0 ? undefined : verbOf(step);
+    return verb === undefined ? [] : [{ verb, thread: trace.tasks.thread[task], task, source, startNs: timeNs, endNs: timeNs }];
+  });
+  return { kind, name: thing.name, location: kind === 'stream' ? thing.location : null, uses };
+}
+
+function fileVerbOf({ step, detail }: HistoryEntry): Verb | undefined {
+  if (step !== 'open') return undefined;
+  return detail === 'read' || detail === 'append' ? detail : 'write';
+}
+
+/** Node.js itself ends and destroys each stream that is done. Those steps have no line. */
+function streamVerbOf({ step, source }: HistoryEntry): Verb | undefined {
+  return source === 0 ? undefined : streamVerbs[step];
+}
+
+function resourceOfLock(trace: Trace, lock: Lock): Resource {
+  const uses = lock.uses.map(
+    ({ requester, source, requestedNs, grantedNs, releasedNs }): Use => ({
+      verb: 'lock',
+      thread: trace.tasks.thread[requester],
+      task: requester,
+      source,
+      startNs: requestedNs,
+      endNs: grantedNs,
+      releasedNs,
+    }),
+  );
+  return { kind: 'lock', name: nameOfSource(trace, uses[0].source), location: null, uses };
+}
