@@ -15,7 +15,7 @@ import type { RecordingCursor } from './steppingSource.ts';
 import type { SourceRange } from './timelineSource.ts';
 import { type CallValues, type FurtherValues, isCallValues, isFurtherValues, type WhyQuestion } from './values.ts';
 
-const suggestions = ['variables', 'instances', 'profile'] as const;
+const suggestions = ['variables', 'deep', 'instances', 'profile'] as const;
 /** What the menu of Record More… selects when it opens. */
 export type Suggestion = (typeof suggestions)[number];
 export const isSuggestion: Check<Suggestion> = oneOf(suggestions);

@@ -12,6 +12,7 @@ import type { OffCpu, Timed } from '../model/trace/offCpu.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { LeftList } from './leftList.ts';
+import type { NextStep } from './nextStep.ts';
 import type { Workload } from './workload.ts';
 
 export interface RangeStory {
@@ -72,6 +73,8 @@ export interface RunStory extends RangeStory {
   /** Whether the trace shows that a run without findings had no problems: it is complete, and has ended without a failure. */
   readonly isAllClear: boolean;
   readonly hasValues?: true;
+  /** Absent if there is none, or the program is running. */
+  readonly next?: NextStep;
   /** False if a newer story will follow: the program is running, or only the findings are known. */
   readonly isFinal: boolean;
   readonly routes: Routes;

@@ -54,6 +54,8 @@ export interface Finding {
   readonly errorSteps?: readonly Access[];
   /** Set for calls that have overlapped in a database, if nothing shows harm. A summary gives all of these one line. */
   readonly isUnproven?: true;
+  /** The folders of the packages whose code decides whether it does harm, for `--include`. */
+  readonly foldersToInclude?: readonly string[];
   /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;
 }

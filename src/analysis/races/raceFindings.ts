@@ -10,7 +10,7 @@ import type { Found } from '../findings/rule.ts';
 import { isOfLaterRestart } from './lastRestart.ts';
 
 /** A call has relied on `read` for `write`, although `otherWrite` had made it stale. */
-export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' | 'location' | 'name' | 'isUnproven'> {
+export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' | 'location' | 'name' | 'isUnproven' | 'foldersToInclude'> {
   /** The name of what is shared. */
   readonly subject: string;
   readonly read: Access;

@@ -6,7 +6,7 @@ import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { uninstrumentedText } from '../../report/missing.ts';
 import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
-import { type NextStep, nextStepLines } from '../summary/nextStep.ts';
+import { type NextCommand, nextStepLines } from '../summary/nextStep.ts';
 import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, type TextStyle, textSection, wrap } from '../terminal/style.ts';
@@ -25,7 +25,7 @@ const partColumns: readonly Column[] = [
   { title: '', align: 'left', cut: 'start' },
 ];
 
-export function checkLines(report: CheckReport, style: TextStyle, next?: NextStep): readonly string[] {
+export function checkLines(report: CheckReport, style: TextStyle, next?: NextCommand): readonly string[] {
   const { outcome, findings, missing } = report;
   const outcomeLines = wrap(printable(outcome), style.width);
   const invariants = invariantTexts(report).flatMap((text) => wrap(printable(text), style.width));

@@ -1,15 +1,10 @@
 // What is left, as a part of the result of `check`.
 
-import { sourceOfCommand } from '../../analysis/attribution/commandCalls.ts';
-import { tableOf } from '../../analysis/attribution/commandFacts.ts';
 import { findAllAtEnd, findLeft } from '../../analysis/left/findLeft.ts';
 import type { LeftKind } from '../../analysis/left/left.ts';
-import { lineOfStep, overlapsOf } from '../../analysis/things/files.ts';
-import { findTableOverlap } from '../../analysis/things/tableOverlaps.ts';
-import { placeOf } from '../../analysis/waitGraph/describeWaits.ts';
-import { baseName, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { hasEndedWell } from '../../report/ending.ts';
+import { findOverlap, type Overlap } from '../../report/overlap.ts';
 import { translateText } from '../../text/translate.ts';
 
 export interface ReportedLeft {
@@ -52,35 +47,7 @@ export function reportIdleWaits(trace: Trace): { readonly idleWaits?: readonly I
   return waits.length === 0 ? {} : { idleWaits: waits.map(({ count, location }) => ({ count, place: location })) };
 }
 
-interface Overlap {
-  readonly message: string;
-  readonly place: SourceLocation | null;
-}
-
-/** Whether another order would fail can only be tried. */
 export function reportOverlap(trace: Trace): { readonly overlap?: Overlap } {
-  const found = hasEndedWell(trace.header.ended) ? (overlapOfFile(trace) ?? overlapOfTable(trace)) : null;
-  if (found === null) return {};
-  const command = trace.header.command.map((word) => (/^[\w./=:@+-]+$/.test(word) ? word : JSON.stringify(word))).join(' ');
-  return { overlap: { ...found, message: `${found.message} To see whether another order fails: trace-concurrency explore ${command}` } };
-}
-
-function overlapOfFile(trace: Trace): Overlap | null {
-  const overlap = overlapsOf(trace).find(({ opens }) => lineOfStep(trace, opens[1]) !== null);
-  if (overlap === undefined) return null;
-  const name = baseName(overlap.file.name);
-  // A trace knows when a file was closed, and not when its last byte was written.
-  const message = overlap.isWrite ? `Two writes of ${name} overlapped.` : `${name} was read while another call had it open to write.`;
-  return { message, place: lineOfStep(trace, overlap.opens[1]) };
-}
-
-function overlapOfTable(trace: Trace): Overlap | null {
-  const { read, write } = findTableOverlap(trace)?.[1] ?? {};
-  if (read === undefined || write === undefined) return null;
-  const [readAt, writeAt] = [sourceOfCommand(trace, read), sourceOfCommand(trace, write)];
-  if (readAt === 0 || writeAt === 0) return null;
-  return {
-    message: `Two calls read the table ${tableOf(trace, read)} (${placeOf(trace, readAt)}) before either wrote to it (${placeOf(trace, writeAt)}). This trace has no keys, so they may have used different rows.`,
-    place: sourceLocation(trace, writeAt),
-  };
+  const overlap = findOverlap(trace);
+  return overlap === null ? {} : { overlap };
 }

@@ -3,8 +3,9 @@
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
+import { joinBlocks, markdownCode, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { estimateTokens, fitList } from '../output/tokenBudget.ts';
+import type { NextCommand } from '../summary/nextStep.ts';
 import {
   type CheckReport,
   caveatsOf,
@@ -46,13 +47,14 @@ const limits = {
   name: 140,
   computed: 700,
   workload: 400,
+  next: 150,
   minPath: 80,
 };
 const maxIds = 2;
 const maxSteps = 5;
 
 /** The findings come first, and the critical path gets the remaining space. Each list says how many entries it omits. */
-export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
+export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage, next?: NextCommand): string {
   const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
   const outcome = joinBlocks(
     ...caveatsOf(report),
@@ -62,9 +64,9 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     report.valuesNote ?? '',
     markdownText(report.memoryGrowth ?? '', limits.outcome),
   );
-  const missing = joinBlocks(...noteLists(report), missingList(report.missing));
+  const missing = joinBlocks(...noteLists(report), missingList(report.missing), nextStepMarkdown(next));
   const spaceAfter = (text: string): number => page.maxTokens - estimateTokens(text) - limits.minPath;
-  const findings = findingList(report, page, spaceAfter(joinBlocks(title, outcome, missing)));
+  const findings = findingList(report, next, page, spaceAfter(joinBlocks(title, outcome, missing)));
   const first = joinBlocks(title, outcome, findings, missing);
   const computed = computedMarkdown(report, maxSteps, Math.min(limits.computed, spaceAfter(first) - limits.minPath));
   const sums = workloadMarkdown(report.workload, limits.workload);
@@ -88,6 +90,11 @@ function noteLists(report: CheckReport): readonly string[] {
   ];
 }
 
+function nextStepMarkdown(next: NextCommand | undefined): string {
+  if (next === undefined) return '';
+  return markdownSection('Next step', joinBlocks(markdownText(next.reason ?? '', limits.command), markdownCode(next.command, limits.next)));
+}
+
 export function missingList(missing: readonly string[]): string {
   return listOf('Missing from the trace', missing, limits.missing, limits.gap);
 }
@@ -98,11 +105,16 @@ function listOf(title: string, items: readonly Item[], maxTokens: number, maxIte
   return markdownSection(title, fitList(items, maxTokens, format));
 }
 
-function findingList(report: CheckReport, { offset, describeNext }: MarkdownPage, maxTokens: number): string {
+function findingList(
+  report: CheckReport,
+  next: NextCommand | undefined,
+  { offset, describeNext }: MarkdownPage,
+  maxTokens: number,
+): string {
   const total = report.findings.length;
   if (total === 0 && isUndecided(report)) return '';
   if (total === 0)
-    return joinBlocks(`${withoutFindings(report)}.`, report.imported ? '' : adviceForWrongResult(report.hasVariables === true));
+    return joinBlocks(`${withoutFindings(report)}.`, report.imported || next ? '' : adviceForWrongResult(report.hasVariables === true));
   if (offset >= total) return `No more findings after the first ${formatCount(total)}.`;
   const findings = report.findings.slice(offset);
   const format = (finding: ReportedFinding, at: number): string =>

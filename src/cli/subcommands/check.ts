@@ -31,18 +31,19 @@ import { checkHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import { runToShare } from '../output/sharedValues.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { findNextStep, runArgumentsOf } from '../summary/nextStep.ts';
+import { findNextStep, type NextCommand, reportNextStep } from '../summary/nextStep.ts';
+import { argumentsOfTrace } from '../summary/repeatArguments.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
-type Format = (report: CheckReport, trace: Trace, installation: Installation) => string;
+type Format = (report: CheckReport, trace: Trace, installation: Installation, next: NextCommand | undefined) => string;
 
 /** By option. */
 const formats: Readonly<Record<string, Format>> = {
-  json: (report) => printableJson(report),
+  json: (report, _trace, _installation, next) => printableJson({ ...report, next: reportNextStep(next) }),
   sarif: (report, trace, { version }) => printableJson(sarifOf(report, trace, version()), 2),
-  markdown: (report, { header }) => checkMarkdown(report, header.command),
+  markdown: (report, { header }, _installation, next) => checkMarkdown(report, header.command, undefined, next),
 };
 
 const exitCodeOf: Readonly<Record<Verdict, number>> = {
@@ -97,10 +98,11 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
   );
   warnOfDamage(path, run.damage);
   warnOfExcerpt(path, trace.header);
+  const next = findNextStep(trace, report, path, argumentsOfTrace(trace));
   const text =
     format === undefined
-      ? checkLines(report, styleFor(process.stdout), findNextStep(trace, report, path, runArgumentsOf(trace))).join('\n')
-      : formats[format]!(report, trace, installation);
+      ? checkLines(report, styleFor(process.stdout), next).join('\n')
+      : formats[format]!(report, trace, installation, next);
   process.stdout.write(`${text}\n`);
   if (failOn !== 'never' && report.verdict !== 'passed') process.exitCode = exitCodeOf[report.verdict];
 }

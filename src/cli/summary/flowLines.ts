@@ -16,15 +16,14 @@ import { costOfPart } from '../../report/mainPart.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
 import type { TextStyle } from '../terminal/style.ts';
 import { indented } from '../terminal/style.ts';
-import { commandOn, nextStepLines } from './nextStep.ts';
 
-export function flowLines(trace: Trace, path: string, style: TextStyle): readonly string[] {
+export function flowLines(trace: Trace, style: TextStyle): readonly string[] {
   if (sendsOf(trace).length === 0) return [];
   const flows = flowsOf(trace).filter((span) => extentOfFlow(trace, span).hasHandlers);
   if (flows.length === 0) return [];
   const slowest = flows.reduce((most, span) => (durationOfFlow(trace, span) > durationOfFlow(trace, most) ? span : most));
   const text = describeSocketEvents(trace, slowest) ?? describeSlowest(trace, slowest);
-  return [...indented(text, style), ...nextStepLines({ label: 'Flows', command: commandOn(path, 'flows') }, style)];
+  return indented(`${text} The command "flows" lists all.`, style);
 }
 
 function describeSlowest(trace: Trace, slowest: SpanIndex): string {

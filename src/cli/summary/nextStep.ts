@@ -1,35 +1,35 @@
-// The one command with which a report ends. A plain run leads to the recording that its evidence calls for, and a run with values to `why`.
+// The one command with which a report ends. `chooseNextStep` decides what it does.
 
 import { resolve } from 'node:path';
-import { packageAt } from '../../analysis/beneath/workBeneath.ts';
-import { objectsSeemToExchange } from '../../analysis/nodes/exchangeSigns.ts';
-import { findLikelyValues } from '../../analysis/nodes/likelyValues.ts';
-import { askWhy } from '../../analysis/origins/askWhy.ts';
-import { isOutput } from '../../analysis/origins/findRows.ts';
-import { ruleOf } from '../../analysis/rules/allRules.ts';
-import { rowBehind } from '../../analysis/values/flows.ts';
-import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
+import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { findLatestTrace } from '../../host/traces/tracesFolder.ts';
+import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
-import { innermostPackageOf } from '../../model/packageName.ts';
-import { isSimulated } from '../../model/stored/machine.ts';
-import { optionsFor } from '../../model/trace/likelyValues.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isInPackageFolder } from '../../model/userCode.ts';
-import { type CheckReport, isHang } from '../check/checkReport.ts';
+import type { Detail, NextStep } from '../../protocol/nextStep.ts';
+import { chooseNextStep } from '../../report/nextStep.ts';
+import type { CheckReport } from '../check/checkReport.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, showPath, type TextStyle } from '../terminal/style.ts';
+import { formatLocation, showPath, type TextStyle, wrap } from '../terminal/style.ts';
+import type { RepeatArguments } from './repeatArguments.ts';
 
-export interface NextStep {
+export interface NextCommand {
   /** One word before the command. */
   readonly label: string;
   readonly command: string;
+  readonly reason?: string | undefined;
 }
 
-/** Of a line of output. Its start is enough to find it. */
-const maxQuoted = 40;
 const labelWidth = 10;
+const labels: Readonly<Record<Detail, string>> = {
+  profile: 'Profile',
+  deep: 'Deeper',
+  include: 'Include',
+  instances: 'Nodes',
+  values: 'Values',
+  variables: 'Variables',
+};
 
 export function commandOf(words: readonly string[]): string {
   return ['trace-concurrency', ...words].map((word) => quoteForShell(word)).join(' ');
@@ -41,87 +41,54 @@ export function commandOn(path: string, subcommand: string, ...words: readonly s
   return commandOf([subcommand, ...(isLatest ? [] : [showPath(path)]), ...words]);
 }
 
-/** The arguments of `run` for the program of a trace; undefined if they would not repeat it in this folder. */
-export function runArgumentsOf({ header }: Trace): readonly string[] | undefined {
-  const isOther = header.imported || header.merged || header.isRunning || isSimulated(header) || header.cwd !== process.cwd();
-  return isOther || header.command.length === 0 ? undefined : header.command;
+export function findNextStep(trace: Trace, report: CheckReport, path: string, repeat: RepeatArguments): NextCommand | undefined {
+  const reported = new Set(report.findings.map(({ rule }) => rule));
+  const step = chooseNextStep(trace, {
+    findings: collectFindings(trace).filter(({ rule }) => reported.has(rule)),
+    hasUnnamedTime: report.profileOffer !== undefined,
+    hasGrowingMemory: report.memoryGrowth !== undefined,
+    canExplore: repeat.explore !== undefined,
+  });
+  const command = step === null ? undefined : commandOfStep(step, path, repeat);
+  return command && { ...command, reason: step?.reason };
 }
 
-/** `given`: the arguments of `run` that repeat the run, if `--deep` can be added to them. */
-export function findNextStep(trace: Trace, report: CheckReport, path: string, given: readonly string[] | undefined): NextStep | undefined {
-  const log = valueLogOf(trace);
-  if (log !== null && report.memoryGrowth !== undefined) return askAboutFinding(log, report, path);
-  if (log !== null)
-    return (
-      askAboutHang(log, report, path) ??
-      askAboutFinding(log, report, path) ??
-      askAboutOutput(log, path) ??
-      askAboutFinding(log, report, path, 0)
-    );
-  if (given === undefined || trace.header.hasVariables || report.uninstrumented) return undefined;
-  if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
-    return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
-  // An error or a leak needs an explanation. Otherwise, the diagram of a cluster comes first.
-  const hasFailed = report.memoryGrowth !== undefined || report.findings.some(({ severity }) => severity === 'error');
-  const shown = hasFailed ? [] : optionsFor(findLikelyValues(trace).filter(({ isLikely }) => isLikely));
-  if (shown.length === 0 && endsInPackage(trace, report)) return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
-  const hasInstances = given.some((word) => word.startsWith('--instances'));
-  if (!hasInstances && objectsSeemToExchange(trace))
-    return { label: 'Nodes', command: commandOf(['run', '--instances', 'auto', ...given]) };
-  if (shown.length > 0) return { label: 'Values', command: commandOf(['run', ...shown, ...given]) };
-  return { label: 'Variables', command: commandOf(['run', '--variables', ...given]) };
-}
-
-/** Whether the first problem is in a package, or at a call of one. Only `--deep` says what has allocated a growing heap. */
-function endsInPackage(trace: Trace, { findings, left, memoryGrowth }: CheckReport): boolean {
-  if (memoryGrowth !== undefined) return true;
-  const [finding] = findings;
-  // A race is between the user's own calls, whichever package keeps their data.
-  if (finding !== undefined && ruleOf(finding).isAboutOrder) return false;
-  // The error of a failed assertion is created in the test runner.
-  if (finding?.rule === 'test-failed') return false;
-  const first = finding ?? left.find(({ isUnusual }) => isUnusual);
-  return first !== undefined && (packageAt(trace, first.place) !== '' || first.related.some(({ place }) => isInPackageFolder(place.file)));
-}
-
-/** The last test of a package that has had a new result is often where it has left its usual path. */
-function askAboutHang(log: ValueLog, report: CheckReport, path: string): NextStep | undefined {
-  if (!isHang(report)) return undefined;
-  const names = report.findings[0]!.related.flatMap(({ place }) => innermostPackageOf(place.file) ?? []);
-  const files = new Set(log.files.filter((file) => names.includes(innermostPackageOf(file) ?? '')));
-  let last = -1;
-  for (const [spot, { use, file }] of log.recorded.spots.entries()) {
-    const rows = use === 'tested' && files.has(file) ? log.rowsOfSpot(spot) : [];
-    last = Math.max(last, rows.find((row) => log.previewOf(row) !== log.previewOf(rows[0]!)) ?? -1);
+function commandOfStep(step: NextStep, path: string, { run, explore = [] }: RepeatArguments): NextCommand | undefined {
+  switch (step.kind) {
+    case 'record':
+      if (run === undefined || wasTried(step.options, run)) return undefined;
+      return { label: labels[step.detail], command: commandOf(['run', ...step.options, ...run]) };
+    case 'explore':
+      return { label: 'Explore', command: commandOf(['explore', ...explore]) };
+    case 'history':
+      return { label: 'History', command: commandOn(path, 'history', formatLocation(step.location, { showPath })) };
+    case 'whyLine':
+      return { label: 'Next', command: commandOn(path, 'why', formatLocation(step.location, { showPath })) };
+    case 'whyValue':
+      return { label: 'Next', command: commandOn(path, 'why', `@${step.row}`) };
+    case 'whyOutput':
+      return { label: 'Origin', command: commandOn(path, 'why', '--output', step.text) };
+    case 'steps':
+      return { label: 'Next', command: commandOn(path, 'steps', '--finding', '1') };
+    default:
+      return assertUnreachable(step);
   }
-  return last < 0 ? undefined : { label: 'Next', command: commandOn(path, 'why', `@${last}`) };
 }
 
-function askAboutFinding(log: ValueLog, { findings, left, memoryGrowth }: CheckReport, path: string, minSteps = 1): NextStep | undefined {
-  const first = findings[0] ?? (memoryGrowth === undefined ? undefined : left[0]);
-  const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
-  const place = [...inPackages, first?.place].find(
-    (each) => each && (askWhy(log, { kind: 'line', ...each })?.origins.length ?? -1) >= minSteps,
-  );
-  if (!place) return undefined;
-  const isRace = findings[0]?.rule === 'read-await-write';
-  if (isRace && askWhy(log, { kind: 'line', ...place })?.origins[0]?.story === undefined)
-    return { label: 'Next', command: commandOn(path, 'steps', '--finding', '1') };
-  return { label: 'Next', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
+/** An option can record nothing, as `--instances auto` does if it finds no nodes. To suggest it again would be a circle. */
+function wasTried(options: readonly string[], given: readonly string[]): boolean {
+  const words = given.flatMap((word) => word.split('='));
+  return options.every((word) => words.includes(word));
 }
 
-function askAboutOutput(log: ValueLog, path: string): NextStep | undefined {
-  const { events, strings } = log.trace;
-  for (let event = events.count - 1; event >= 0; event--) {
-    const text = isOutput(log.trace, event) ? /[^\s\p{C}-][^\p{C}]*/u.exec(strings[events.name[event]!]!)?.[0] : undefined;
-    if (text === undefined || rowBehind(log, event) < 0) continue;
-    const start = [...text].slice(0, maxQuoted).join('').trimEnd();
-    return { label: 'Origin', command: commandOn(path, 'why', '--output', start) };
-  }
-  return undefined;
+/** For JSON. */
+export function reportNextStep(step: NextCommand | undefined): { readonly command: string } | null {
+  return step === undefined ? null : { command: step.command };
 }
 
 /** The command is not wrapped, so that it can be pasted. */
-export function nextStepLines(step: NextStep | undefined, { colors }: TextStyle): readonly string[] {
-  return step === undefined ? [] : [`${colors.heading(step.label.padEnd(labelWidth))}${printable(step.command)}`];
+export function nextStepLines(step: NextCommand | undefined, { colors, width }: TextStyle): readonly string[] {
+  if (step === undefined) return [];
+  const reason = step.reason === undefined ? [] : wrap(printable(step.reason), width);
+  return [...reason, `${colors.heading(step.label.padEnd(labelWidth))}${printable(step.command)}`];
 }

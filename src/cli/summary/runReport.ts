@@ -5,20 +5,16 @@ import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
-import { readVariables } from '../../host/options/readRecording.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
-import { attempt } from '../../model/attempt.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
-import { maskCommand } from '../../model/texts/secrets.ts';
 import { endOfRun, endWithAtLeast, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace, TraceHeader } from '../../model/trace/trace.ts';
-import { spanKinds } from '../../model/vocabulary.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedText } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
-import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
+import { formatBytes, formatDuration } from '../../text/format.ts';
 import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
 import { cpuNoteLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
@@ -29,7 +25,8 @@ import type { FoundNodes } from '../findNodes.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { flowLines } from './flowLines.ts';
-import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
+import { commandOn, findNextStep, nextStepLines, reportNextStep } from './nextStep.ts';
+import { argumentsOfRun, hasRequests } from './repeatArguments.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 
 /** Takes about two seconds. Of longer runs, the end is searched first, so that the shell comes back soon if there is nothing to count. */
@@ -63,6 +60,9 @@ export function reportRun(
     ...result.stillRunning.map((pid) => `Process ${pid} was still running when the trace was written. Its later records are missing.`),
   ];
   const suggestedNodes = options && suggestRun(trace, result.found, process.argv.slice(3), options.positionals.length);
+  const next = suggestedNodes
+    ? { label: 'Nodes', command: suggestedNodes.command, reason: describeSuggestion(suggestedNodes) }
+    : findNextStep(trace, report, result.trace, options === undefined ? {} : argumentsOfRun(trace, options));
   if (json) {
     const fields = {
       trace: result.trace,
@@ -78,6 +78,7 @@ export function reportRun(
       idleWaits: report.idleWaits,
       valuesNote: report.valuesNote,
       suggestedNodes,
+      next: reportNextStep(next),
     };
     stream.write(`${printableJson(fields)}\n`);
     return;
@@ -87,9 +88,6 @@ export function reportRun(
   const outcome = [...outcomeLines(header, report, style), ...workloadSummary(report.workload, style)];
   const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
   const needsRoomForFindings = stream.isTTY && report.findings.length > 0;
-  const next = suggestedNodes
-    ? { label: 'Nodes', command: suggestedNodes.command }
-    : findNextStep(trace, report, result.trace, options && argumentsToRepeat(options));
   const lines = [
     ...(empty === null ? caveatsOf(report).flatMap((text) => wrap(text, style.width)) : []),
     ...outcome,
@@ -116,10 +114,9 @@ export function reportRun(
       style,
     ),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
-    ...flowLines(trace, result.trace, style),
+    ...flowLines(trace, style),
     ...fileLines(result, page, style),
-    ...(suggestedNodes ? wrap(printable(describeSuggestion(suggestedNodes)), style.width) : []),
-    ...nextStepLines(next ?? { label: 'Details', command: commandOn(result.trace, 'check') }, style),
+    ...nextStepLines(next, style),
   ];
   stream.write(`\n${lines.join('\n')}\n`);
 }
@@ -135,17 +132,6 @@ function searchRun(path: string, needsWhole: boolean): { readonly trace: Trace; 
 
   const report = createCheckReport(trace, damage, { isBrief: true });
   return isShortened && report.findings.length > 0 ? searchRun(path, true) : { trace, report };
-}
-
-function hasRequests({ spans }: Trace): boolean {
-  for (let span = 0; span < spans.count; span++) if (spanKinds[spans.kind[span]!] === 'request') return true;
-  return false;
-}
-
-/** Undefined if an option rules `--deep` out. Secrets are masked, because reports get into logs. */
-function argumentsToRepeat(options: ParsedOptions): readonly string[] | undefined {
-  const isAllowed = attempt(() => readVariables({ ...options, flags: new Set([...options.flags, 'deep']) }));
-  return isAllowed && maskCommand(process.argv.slice(3));
 }
 
 function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
@@ -174,20 +160,7 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
     lines.push(...entry);
     shown++;
   }
-  return [
-    ...lines,
-    ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`),
-    ...overlapLines(report, trace, style),
-  ];
-}
-
-function overlapLines({ findings }: CheckReport, trace: string, style: TextStyle): readonly string[] {
-  const overlaps = findings.filter(({ isUnproven }) => isUnproven);
-  const count = overlaps.length;
-  if (count === 0) return [];
-  const text = `Calls overlapped in a database at ${formatQuantity(count, 'line')}, with no sign of harm: trace-concurrency check ${trace}`;
-  const inPackage = overlaps.find(({ suggestion }) => suggestion?.includes('--include'))?.suggestion;
-  return [style.colors.dim(`${indent}${text}`), ...(inPackage ? indented(inPackage, style) : [])];
+  return [...lines, ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`)];
 }
 
 function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {

@@ -25,6 +25,8 @@ import { watchCancelation } from '../explore/cancelation.ts';
 import { explorationMarkdown } from '../explore/explorationText.ts';
 import { exploreCommand } from '../explore/exploreCommand.ts';
 import { joinBlocks, markdownCode, markdownSection } from '../output/markdownText.ts';
+import { findNextStep } from '../summary/nextStep.ts';
+import { argumentsOfTrace } from '../summary/repeatArguments.ts';
 import { showPath } from '../terminal/style.ts';
 import { explainWait, listOpenWaits } from './explainWait.ts';
 import { findConcurrent } from './findConcurrent.ts';
@@ -74,7 +76,9 @@ function listFindings(path: string, offset: number, { ignoredRules }: ToolOption
   const { report, trace } = checkRun(readRecordedRun(path), maxLoadedRecords, (part) => replayRun(path, part));
   const findings = report.findings.filter(({ rule }) => !ignoredRules.includes(rule));
   const page = { maxTokens: maxFindingTokens, offset, describeNext: (next: number) => `Call the findings tool with offset ${next}.` };
-  return { text: joinBlocks(traceLine(path), checkMarkdown(withFindings(report, findings), trace.header.command, page)), trace };
+  const shown = withFindings(report, findings);
+  const step = findNextStep(trace, shown, path, argumentsOfTrace(trace));
+  return { text: joinBlocks(traceLine(path), checkMarkdown(shown, trace.header.command, page, step)), trace };
 }
 
 function ask(path: string, answer: (index: TraceIndex) => string): string {

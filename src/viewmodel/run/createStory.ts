@@ -5,6 +5,7 @@ import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { isServer } from '../../analysis/path/endsArbitrarily.ts';
+import { needsProfile } from '../../analysis/path/needsProfile.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { findExercisedFunctions } from '../../analysis/workload/exercisedFunctions.ts';
 import { partStates } from '../../analysis/workload/partLabels.ts';
@@ -19,11 +20,14 @@ import { totalTime } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { markKinds } from '../../model/vocabulary.ts';
+import type { NextStep } from '../../protocol/nextStep.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
 import { describeCpuWait } from '../../report/cpuShortage.ts';
 import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/headline.ts';
+import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
+import { chooseNextStep } from '../../report/nextStep.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { countAbsent } from '../../report/recurrence.ts';
 import { describeLoadTest, describeWorkload } from '../../report/workload.ts';
@@ -101,6 +105,8 @@ export function* createStory(
   const exercised = hasServed || ofEarlierStarts.length > 0 ? findExercisedFunctions(trace, isLatest) : [];
   const left = leftListOf(trace, null, findings);
   yield;
+  const next = nextStepOf(trace, findings);
+  yield;
   const failure = describeUnexplainedFailure(trace);
   // The last line of an error report is a fragment of it, and the findings say more.
   const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
@@ -122,6 +128,7 @@ export function* createStory(
     missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing),
     isAllClear: failure === null && isWhole(trace),
     ...(trace.values && { hasValues: true as const }),
+    ...(next && { next }),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,
     routes,
     waiting: findLongWaits(trace),
@@ -130,6 +137,14 @@ export function* createStory(
     path: binSteps(criticalSteps(trace, time), binNs),
   };
   return { ofRun, ofRange };
+}
+
+function nextStepOf(trace: Trace, findings: readonly Finding[]): NextStep | null {
+  const { isRunning, merged, command } = trace.header;
+  // With values, the view has its own questions.
+  if (isRunning || merged !== undefined || trace.values !== undefined) return null;
+  const hasGrowingMemory = describeMemoryGrowth(trace) !== null;
+  return chooseNextStep(trace, { findings, hasUnnamedTime: needsProfile(trace), hasGrowingMemory, canExplore: command.length > 0 });
 }
 
 function repeatsError(output: string, error: string | null): boolean {

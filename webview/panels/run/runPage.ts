@@ -11,6 +11,7 @@ import type { ViewState } from '../../state/viewState.ts';
 import { isHeadlineVerdict, verdictOf } from './findingLines.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
+import { nextStepSection } from './nextStepSection.ts';
 import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
 import { findingSection, timeAndTraffic } from './storySections.ts';
@@ -50,6 +51,7 @@ export function findingsPage(
     earlierStartsSection(story, actions),
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
+    nextStepSection(story.next, actions),
     story.hasValues ? null : wrongResult,
   ];
 }

@@ -12,6 +12,7 @@ import type { LeftActions } from './leftList.ts';
 export interface StoryActions extends LeftActions {
   followPointer(isOn: boolean): void;
   readonly findHolders: ViewHost['findHolders'];
+  readonly editor: ViewHost['editor'];
   readonly copy: (text: string) => void;
   /** Offers to run the program again with these options. Absent in an exported page. */
   readonly recordValues?: ((options: string) => void) | undefined;
@@ -37,6 +38,7 @@ export function createStoryActions({ store, links, source, host, rowControl, sto
     ...links,
     histories: (file, line) => source.histories(file, line),
     findHolders: host.findHolders,
+    editor: host.editor,
     copy,
     recordValues: host.editor?.recordValues,
     followPointer: (isOn) => store.update({ pointed: isOn ? { atNs: 0, list: null } : null }),

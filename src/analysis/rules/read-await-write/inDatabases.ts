@@ -91,7 +91,7 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
     severity: severityOf(race),
     message: trial === undefined ? message : messageOfTrial(trace, trial, race, message),
     suggestion: adviseInclude(trace, race) ?? adviceFor(race),
-    ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
+    ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true, foldersToInclude: foldersToInclude(trace, [race.read, race.write]) }),
     // Each route has its own evidence, also if it shares its line with others.
     subject: trial === undefined ? read.statement.table : `${read.statement.table} ${routeOf(trace, trial)}`,
     location: accessIn(trace, write, call).location,
