@@ -1,23 +1,24 @@
 // Whether a run had concurrency in the user's code at all.
 
-import { coroutineCodes } from '../model/codes.ts';
-import { entryOf } from '../model/entryOf.ts';
-import type { TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import { reasonCode } from '../model/codes.ts';
+import type { ThreadIndex } from '../model/trace/indexes.ts';
+import { aggregateOfWait } from '../model/trace/taskHistory.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import { isUserCall } from '../model/userCode.ts';
-import { descendsFrom } from './ancestors.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { isUserTask } from '../model/userCode.ts';
+import { endOfWait } from './attribution/libraryWaits.ts';
 
-/** Whether an async function was called while another one was pending in its thread, and was not its caller. O(tasks). */
+/** Whether two calls of one thread have waited at the same time, and neither of them for another call. O(waits). */
 export function hasConcurrentCalls(trace: Trace): boolean {
-  const { count, kind, thread, createdNs, settledNs } = trace.tasks;
-  // Until the answer is known, each pending call has started the next one.
-  const callers = new Map<ThreadIndex, TaskIndex[]>();
-  for (let task = 0; task < count; task++) {
-    if (!coroutineCodes.has(kind[task]) || !isUserCall(trace, task)) continue;
-    const pending = entryOf(callers, thread[task], () => []);
-    while (pending.length > 0 && settledNs.at(pending.at(-1)!) <= createdNs.at(task)) pending.pop();
-    if (pending.length > 0 && !descendsFrom(trace, task, pending.at(-1)!)) return true;
-    pending.push(task);
+  const { count, task, reason, awaited, startNs } = trace.waits;
+  const lastEnds = new Map<ThreadIndex, Nanoseconds>();
+  for (let wait = 0; wait < count; wait++) {
+    const isForOperation = reason[wait] === reasonCode.await && awaited[wait] < 0 && aggregateOfWait(trace, wait) < 0;
+    if (!isForOperation || !isUserTask(trace, task[wait])) continue;
+
+    const thread = trace.tasks.thread[task[wait]];
+    if (startNs.at(wait) < (lastEnds.get(thread) ?? 0)) return true;
+    lastEnds.set(thread, endOfWait(trace, wait));
   }
   return false;
 }

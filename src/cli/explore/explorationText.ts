@@ -1,10 +1,17 @@
 // The result of a search for a terminal or as Markdown: its report, and the commands that continue from it.
 
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
-import { type ExplorationReport, type FoundFailure, isAllOrdersReport, isFaultsReport } from '../../model/schedule/report.ts';
+import {
+  type DelaysReport,
+  type ExplorationReport,
+  type FoundFailure,
+  isAllOrdersReport,
+  isFaultsReport,
+} from '../../model/schedule/report.ts';
 import { faultSearchReport } from '../../report/faultSearch.ts';
 import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
+import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { translateText } from '../../text/translate.ts';
 import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
 import { showPath, type TextStyle } from '../terminal/style.ts';
@@ -70,10 +77,16 @@ function furtherSteps(report: ExplorationReport): Paragraph {
 
 function furtherSearch(report: ExplorationReport): Paragraph {
   if (isFaultsReport(report)) return [];
-  if (!isAllOrdersReport(report)) return report.fitsAllOrders ? [{ text: 'This program is small. To try every order, add --all.' }] : [];
+  if (!isAllOrdersReport(report)) return afterDelays(report);
   if (report.state === undefined) return [];
   const code = `--continue ${quoteForShell(showPath(report.state))}`;
   return [{ text: 'To continue the search, add this option to the same command:', code }];
+}
+
+function afterDelays(report: DelaysReport): Paragraph {
+  if (report.fitsAllOrders) return [{ text: 'This program is small. To try every order, add --all.' }];
+  const failsInAnyOrder = report.kind === 'alwaysFails' && !report.passesUnscheduled && !report.hasDeadlock && !report.isCanceled;
+  return failsInAnyOrder ? [{ text: adviceForWrongResult(false) }] : [];
 }
 
 function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, report: ExplorationReport): Paragraph {

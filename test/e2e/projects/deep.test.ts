@@ -56,7 +56,7 @@ describe('a bug in a package', () => {
   });
 
   it.each([
-    ['--variables', 'const clock = { tick(n) { if (n < 3) setTimeout(() => clock.tick(n + 1)); } }; clock.tick(0);'],
+    ['--variables', 'const clock = { tick(n) { if (n < 3) setTimeout(() => clock.tick(n + 1)); } }; clock.tick(0); process.exitCode = 1;'],
     [
       '--instances auto',
       `const peers = [0, 1].map(() => ({ take(n) { if (n < 2) for (const peer of peers) setTimeout(() => peer.take(n + 1)); } }));

@@ -5,12 +5,10 @@ import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { reportHistory } from '../../../src/cli/check/historyReport.ts';
 import { storedTrace } from '../../support/storedRuleTraces.ts';
 
-it('a read that overlaps a write is no finding, but the report gives the command that would tell', () => {
+it('a read that overlaps a write is no finding, but the report names it', () => {
   const { findings, overlap } = createCheckReport(storedTrace('overlapping-writes/quiet.ts'), null);
   expect([findings, overlap?.place?.line]).toEqual([[], 7]);
-  expect(overlap?.message).toMatch(
-    /^state.json was read while another call had it open to write\..* trace-concurrency explore \S*quiet.ts$/,
-  );
+  expect(overlap?.message).toBe('state.json was read while another call had it open to write.');
 });
 
 it('the history of a file says which calls have overlapped', () => {

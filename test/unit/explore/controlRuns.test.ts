@@ -42,3 +42,14 @@ it('makes a step late through its cause, if only Node.js decides when it runs', 
   };
   expect(await findOrder(run)).toEqual(['exit', 'output']);
 });
+
+it('blames no turn of a loop that only fires at about the time of a deadline', async () => {
+  const run = async ({ delays: { main: delays = {} } }) => {
+    const outputMs = 1 + (delays['output.1#0'] ?? 0);
+    const turns = [10, 20, 40].map((atMs, turn) => ({ id: `end.${turn}#0`, lineage: `turn ${turn}`, kind: 'timer', atMs, dateMs: atMs }));
+    const steps = [{ id: 'output.1#0', lineage: 'output', kind: 'data', atMs: outputMs, dateMs: outputMs }, ...turns];
+    const threads = [{ name: 'main', sites, delays, steps: steps.sort((a, b) => a.atMs - b.atMs) }];
+    return { schedule: { seed: 0, threads }, failure: outputMs > 20 ? { error: '', signature: '' } : null };
+  };
+  expect(await findOrder(run)).toBeUndefined();
+});

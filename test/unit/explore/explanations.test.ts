@@ -51,6 +51,22 @@ it('finds a test that fails without delays and passes with one', async () => {
   ]);
 });
 
+/** A program that fails unless each of its five calls of `stat` completes after its timer. */
+function repeatedRaceOf({ seed, delays: { main: delays = {} } }: Plan): ScheduledRun {
+  const round = (count: number): ScheduleStep[] => [
+    { id: `stat.${count}#0`, lineage: `stat ${count}`, kind: 'completion', atMs: count + (delays[`stat.${count}#0`] ?? 0) },
+    { id: `timer.${count}#0`, lineage: `timer ${count}`, kind: 'timer', atMs: count + 200 },
+  ];
+  const rounds = [0, 1, 2, 3, 4].map(round);
+  const steps = rounds.flat().sort((a, b) => a.atMs - b.atMs);
+  const thread = { name: 'main', epochMs: 0, sites: { timer: siteAt('setTimeout', 3), stat: siteAt('stat', 4) }, steps, delays };
+  return { ended: Number(rounds.some(([stat, timer]) => stat.atMs < timer.atMs)), output: '', schedule: { seed, threads: [thread] } };
+}
+
+it('finds a passing order for a program that loses its race every time', async () => {
+  expect(await explain(repeatedRaceOf)).toEqual(['It fails when stat (app.mjs:4) completes before setTimeout (app.mjs:3) fires.']);
+});
+
 it('blames Math.random, and not the order, if the seed decides', async () => {
   expect(await explain(({ seed }) => ({ ended: seed % 2, output: '', schedule: { seed, threads: [] } }))).toEqual([
     expect.stringContaining('depends on Math.random'),

@@ -51,8 +51,7 @@ export function findingsPage(
     earlierStartsSection(story, actions),
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
-    nextStepSection(story.next, actions),
-    story.hasValues ? null : wrongResult,
+    story.hasValues ? null : (nextStepSection(story.next, actions) ?? wrongResult),
   ];
 }
 
