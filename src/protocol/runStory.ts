@@ -6,6 +6,7 @@ import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.
 import type { PartState } from '../analysis/workload/partLabels.ts';
 import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { ServedKind } from '../model/codes.ts';
+import type { TranslatableText } from '../model/texts/translatableText.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { OffCpu, Timed } from '../model/trace/offCpu.ts';
@@ -78,9 +79,22 @@ export interface RunStory extends RangeStory {
   /** Empty unless the program is running. */
   readonly waiting: readonly LongWait[];
   readonly left: LeftList;
+  /** Absent if no failure has a fact. */
+  readonly meanwhile?: readonly MeanwhileEntry[];
   /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */
   readonly program: readonly BandSegment[];
   readonly path: readonly BandSegment[];
+}
+
+/** A failure, and what ran beside it. */
+export interface MeanwhileEntry {
+  readonly failure: TranslatableText;
+  /** `subject` shows the lanes of the calls; null if the trace has none of them. */
+  readonly facts: readonly {
+    readonly message: TranslatableText;
+    readonly location: SourceLocation | null;
+    readonly subject: RowSubject | null;
+  }[];
 }
 
 export interface Routes {

@@ -52,7 +52,7 @@ export interface Finding {
   readonly accesses?: readonly Access[];
   /** What the calls have done with an error, from its throw on. The picture of the finding has these calls. */
   readonly errorSteps?: readonly Access[];
-  /** Set for calls that have overlapped in a database, if nothing shows harm. A summary gives all of these one line. */
+  /** Set for calls that have overlapped in a database, if nothing shows harm. The summary of `run` leaves them out. */
   readonly isUnproven?: true;
   /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;

@@ -54,9 +54,11 @@ export function findConflictingUses(trace: Trace, failure: Failure, max: number)
 
 /** For a run in which no call has failed: what concurrent calls have both written or locked. */
 export function findConcurrentWrites(trace: Trace, max: number): readonly Fact[] {
-  const pairs = lastUses(trace, isChange).flatMap(({ resource, at, use }): readonly Pair[] => {
+  // A lock in a transaction is how calls take turns on purpose.
+  const isWrite = (use: Use): boolean => isChange(use) && !(use.verb === 'lock' && use.command!.isInTransaction);
+  const pairs = lastUses(trace, isWrite).flatMap(({ resource, at, use }): readonly Pair[] => {
     const before = findNearestChange(trace, resource, at, -1);
-    return before === undefined ? [] : [{ resource, earlier: before, later: use, other: use }];
+    return before === undefined || !isWrite(before) ? [] : [{ resource, earlier: before, later: use, other: use }];
   });
   return describeFirst(trace, pairs, max);
 }
@@ -105,12 +107,16 @@ function contestedColumns(trace: Trace, { earlier, later }: Pair): readonly stri
   const [first, second] = [earlier, later].map(({ command }) => command && accessesByCommand(trace).get(command));
   if (first?.length !== 1 || second?.length !== 1) return undefined;
   const [[before], [after]] = [first, second];
-  if (before.statement.verb !== 'update' || after.statement.verb !== 'update' || after.statement.isConditional) return undefined;
+  if (before.statement.verb !== 'update' || after.statement.verb !== 'update') return undefined;
   const isEqual = (column: string): boolean => before.assigned.has(column) && before.assigned.get(column) === after.assigned.get(column);
   const isRelative = (column: string): boolean => before.statement.relative.has(column) && after.statement.relative.has(column);
   const isOverwritten = (column: string): boolean =>
     hasColumn(after.statement.assigned.keys(), column) && !isEqual(column) && !isRelative(column);
-  return [...before.statement.assigned.keys()].filter((column) => isOverwritten(column) || hasColumn(after.statement.tested, column));
+  const columns = [...before.statement.assigned.keys()].filter(
+    (column) => isOverwritten(column) || hasColumn(after.statement.tested, column),
+  );
+  // The condition of an upsert, or a subquery, can depend on any column.
+  return columns.length === 0 && after.statement.isConditional ? undefined : columns;
 }
 
 function objectOf(trace: Trace, pair: Pair): TextValue {

@@ -26,7 +26,8 @@ const standstillsOf = spansByThread('stall', 'paused', 'stopped');
 
 export function findCoveringStall(trace: Trace, failure: Failure): readonly Fact[] {
   const { waits, spans } = trace;
-  const wait = lastWaitOf(trace, failure);
+  // A stall only delays a call, so it says nothing about one that never settled.
+  const wait = failure.isHang ? -1 : lastWaitOf(trace, failure);
   const waitsAt = wait < 0 ? null : sourceLocation(trace, waits.source[wait]);
   if (waitsAt === null) return [];
   const [fromNs, toNs] = [waits.startNs.at(wait), endOf(trace, failure, wait)];

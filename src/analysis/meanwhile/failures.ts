@@ -16,6 +16,7 @@ import { timeOfEvidence } from '../findings/evidenceTime.ts';
 import type { Finding } from '../findings/finding.ts';
 import { capitalizedFunctionName } from '../findings/rule.ts';
 import { findLeft } from '../left/findLeft.ts';
+import { ruleOf } from '../rules/allRules.ts';
 import { collectFindings } from '../rules/collectFindings.ts';
 import { activityOfUse } from '../shared/describeUses.ts';
 import type { Use } from '../shared/resource.ts';
@@ -35,6 +36,8 @@ export interface Failure {
   readonly startNs: Nanoseconds;
   /** When it failed, or the last moment at which it was seen waiting. */
   readonly endNs: Nanoseconds;
+  /** Set for a call that never settled. */
+  readonly isHang?: true;
   /** Undefined for a wait that no rule reports. */
   readonly finding?: Finding;
 }
@@ -49,10 +52,15 @@ const maxFlowDepth = 16;
 export function failuresOf(trace: Trace): readonly Failure[] {
   const findings = collectFindings(trace).filter(({ severity, isIntended }) => severity !== 'information' && !isIntended);
   const reported = findings.flatMap((finding) => failureOfFinding(trace, finding) ?? []);
-  if (trace.header.isRunning) return reported;
+  if (trace.header.isRunning || hasExplainedHang(trace)) return reported;
   const waits = findLeft(trace).flatMap(({ isUnusual, evidence }) => (isUnusual && evidence?.kind === 'wait' ? [evidence.index] : []));
   const unreported = waits.filter((wait) => !reported.some(({ task }) => task === trace.waits.task[wait]));
   return [...reported, ...unreported.map((wait) => failureOfWait(trace, wait))];
+}
+
+/** Whether a finding, such as a deadlock, already says why calls still wait. */
+export function hasExplainedHang(trace: Trace): boolean {
+  return collectFindings(trace).some((finding) => finding.severity !== 'information' && ruleOf(finding).causes === 'hang');
 }
 
 /** Whether a use was made by the failing call or activity, or by one that it has caused. */
@@ -103,7 +111,7 @@ function failureOfWait(trace: Trace, wait: WaitIndex): Failure {
     location === null
       ? translatableText('{0} did not finish.', name)
       : translatableText('{0} was still waiting at {1}.', name, shortLocation(location));
-  return { ...failureOfCall(trace, task, seenUntil(trace, trace.tasks.thread[task])), message };
+  return { ...failureOfCall(trace, task, seenUntil(trace, trace.tasks.thread[task])), message, isHang: true };
 }
 
 function failureOfCall(trace: Trace, task: TaskIndex, endNs: Nanoseconds): Omit<Failure, 'message'> {

@@ -5,9 +5,10 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { describeCaller, nounOf } from '../shared/describeUses.ts';
 import { resourcesOf } from '../shared/resources.ts';
 import { type Fact, factOfUses } from './fact.ts';
-import { type Failure, isOwnUse } from './failures.ts';
+import { type Failure, hasExplainedHang, isOwnUse } from './failures.ts';
 
 export function findHeldLocks(trace: Trace, failure: Failure): readonly Fact[] {
+  if (hasExplainedHang(trace)) return [];
   const atNs = failure.endNs;
   return resourcesOf(trace).flatMap((lock) => {
     if (lock.kind !== 'lock') return [];

@@ -2,7 +2,6 @@
 
 import { taskCode } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import type { Use } from '../shared/resource.ts';
@@ -59,10 +58,15 @@ function factsOfRun(trace: Trace): readonly Fact[] {
   return [...findConcurrentWrites(trace, maxFacts), ...findMissedMessages(trace, () => true)];
 }
 
-/** One fact for each set of lines. */
+/** A repeated use gives the same fact again, and only its last one is kept. */
 function nearest(facts: readonly Fact[]): readonly Fact[] {
-  const lineOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}`;
-  const latestFirst = facts.toSorted((a, b) => b.atNs - a.atNs);
-  const byLines = Map.groupBy(latestFirst, ({ accesses }) => String(accesses.map(({ location }) => lineOf(location)).sort()));
-  return Array.from(byLines.values(), ([first]) => first).slice(0, maxFacts);
+  const keyOf = ({ message, location, accesses }: Fact): string => {
+    const lines = [location, ...accesses.slice(0, 2).map((access) => access.location)].map((each) => `${each?.file}:${each?.line}`);
+    return `${message.english} ${[...new Set(lines)].sort()}`;
+  };
+  const alike = Map.groupBy(
+    facts.toSorted((a, b) => b.atNs - a.atNs),
+    keyOf,
+  );
+  return Array.from(alike.values(), ([last]) => last).slice(0, maxFacts);
 }

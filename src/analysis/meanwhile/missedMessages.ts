@@ -17,7 +17,8 @@ export function findMissedMessages(trace: Trace, isOwn: (use: Use) => boolean): 
     const subscription = uses.findLast((use) => use.verb === 'subscribe' && isOwn(use));
     if (subscription === undefined) return [];
     const publication = uses.findLast(({ verb, startNs }) => verb === 'publish' && startNs < subscription.endNs);
-    if (publication?.command!.content!.count !== 0 || !areUnordered(trace, channel, publication, subscription)) return [];
+    if (publication === undefined || publication.command!.content!.count !== 0) return [];
+    if (!areUnordered(trace, channel, publication, subscription)) return [];
 
     const [published, subscribed] = [describeUse(trace, publication, subscription), describeUse(trace, subscription, publication)];
     const message = Number.isFinite(subscription.endNs)

@@ -1,7 +1,7 @@
 // Groups the commands of a run by the tables, keys, channels and connections that they use.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { unknownHash } from '../../model/trace/commandContent.ts';
+import type { ValueHash } from '../../model/trace/commandContent.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
@@ -15,7 +15,7 @@ import { settingChangeOf } from './settingChanges.ts';
 const publishes = /^S?PUBLISH /;
 const subscribes = /^S?SUBSCRIBE /;
 
-/** Without the commands whose contents are not recorded or not understood. O(commands) once per trace. */
+/** Without the commands whose contents are not recorded, and without SQL that is not understood. O(commands) once per trace. */
 export const dataResourcesOf: (trace: Trace) => readonly Resource[] = oncePerTrace((trace) => {
   const resources = new Map<string, Resource & { readonly uses: Use[] }>();
   const add = (kind: ResourceKind, id: string | number, name: string, command: Command, verb: Verb): void => {
@@ -24,15 +24,20 @@ export const dataResourcesOf: (trace: Trace) => readonly Resource[] = oncePerTra
   };
 
   for (const command of commandsOf(trace)) {
-    for (const access of accessesByCommand(trace).get(command) ?? []) {
-      const key = access.named[0]?.get('key');
-      if (command.service !== 'Redis') add('table', access.table, access.statement.table, command, verbOf(access));
-      else if (key !== undefined) add('key', `${access.table} ${key}`, command.service, command, verbOf(access));
-    }
-    const verb = channelVerbOf(command);
-    if (verb === undefined) continue;
+    const { service, peer, content } = command;
+    if (content === undefined) continue;
+    const accesses = accessesByCommand(trace).get(command);
+    const channelVerb = channelVerbOf(command);
+    const addKey = (key: ValueHash | undefined, verb: Verb): void => {
+      if (key) add('key', `${peer} ${content.database} ${key}`, service, command, verb);
+    };
+
+    if (service !== 'Redis') for (const each of accesses ?? []) add('table', each.table, each.statement.table, command, verbOf(each));
     // A proxy or another node of a cluster has another address, but the same channels.
-    for (const channel of command.content!.inputs) if (channel !== unknownHash) add('channel', channel, command.service, command, verb);
+    else if (channelVerb !== undefined)
+      for (const channel of content.inputs.filter(Boolean)) add('channel', channel, service, command, channelVerb);
+    else if (accesses === undefined) addKey(content.inputs[0], 'send');
+    else for (const each of accesses) addKey(each.named[0]?.get('key'), verbOf(each));
   }
   return [...resources.values()];
 });
@@ -66,7 +71,7 @@ export function channelVerbOf({ service, content }: Command): 'publish' | 'subsc
   return subscribes.test(content.shape) ? 'subscribe' : undefined;
 }
 
-function useOf(trace: Trace, command: Command, verb: Verb): Use {
+export function useOf(trace: Trace, command: Command, verb: Verb = 'send'): Use {
   return {
     verb,
     thread: threadOf(trace, command),

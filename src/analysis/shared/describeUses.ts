@@ -86,5 +86,7 @@ function contextOf(trace: Trace, use: Use, rival: Use): TextValue | null {
     if (kind[activity] === spanCode.request || (servedCodes.has(kind[activity]) && use.thread === rival.thread))
       return exactNameOf(trace, activity);
   }
-  return use.thread === rival.thread ? null : threadName(trace, use.thread);
+  const thread = threadName(trace, use.thread);
+  const isNamedByLine = thread === baseName(lineOfUse(trace, use)?.file ?? '');
+  return use.thread === rival.thread || isNamedByLine ? null : thread;
 }

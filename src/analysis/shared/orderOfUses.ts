@@ -1,12 +1,15 @@
 // Decides whether two uses of a resource conflict, and whether a recorded cause orders them.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { unknownHash } from '../../model/trace/commandContent.ts';
+import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
 import { hasFailed } from '../attribution/commandFacts.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { orderOfPoints } from '../causes/findConnection.ts';
-import { conflictOfCommands } from '../databases/conflicts.ts';
+import { conflictOfCommands, seeSameRows } from '../databases/conflicts.ts';
+import { accessesByCommand } from '../databases/rowAccesses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import type { Resource, Use } from './resource.ts';
 
@@ -36,7 +39,17 @@ function isInConflict(trace: Trace, use: Use, change: Use): boolean {
   if (use.verb === change.verb && (use.verb === 'append' || use.verb === 'close')) return false;
   if (use.command === undefined || change.command === undefined) return true;
   if (hasFailed(trace, change.command) || (use.verb === 'read' && change.verb === 'lock')) return false;
-  return conflictOfCommands(trace, use.command, change.command) === 'same row';
+  const conflict = conflictOfCommands(trace, use.command, change.command);
+  return conflict === 'same row' || (conflict === 'perhaps' && haveReturnedSameRow(trace, use.command, change.command));
+}
+
+/** Conditions with a range can't be compared by hashes, but two results that agree in all columns of a row can. */
+function haveReturnedSameRow(trace: Trace, a: Command, b: Command): boolean {
+  const [first, second] = [a, b].map((command) => accessesByCommand(trace).get(command));
+  if (first?.length !== 1 || second?.length !== 1 || !first[0].statement.returnsAll || !second[0].statement.returnsAll) return false;
+  if (seeSameRows(first[0], second[0]) !== 'yes') return false;
+  const rows = new Set(first[0].content.cells.filter((cells) => !cells.includes(unknownHash)).map(String));
+  return second[0].content.cells.some((cells) => rows.has(String(cells)));
 }
 
 /** True only if the trace shows that nothing made `later` wait for `earlier`. */

@@ -18,7 +18,7 @@ export interface Resource {
   readonly uses: readonly Use[];
 }
 
-/** The order of two uses with `append` changes no result. `set` changes a setting of a connection, and `send` is any other command on it. */
+/** The order of two uses with `append` changes no result. `set` changes a setting of a connection, and `send` is any other command. */
 export type Verb = 'read' | 'write' | 'append' | 'lock' | 'publish' | 'subscribe' | 'set' | 'send' | 'close';
 
 export interface Use {

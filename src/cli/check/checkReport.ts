@@ -37,6 +37,7 @@ import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
 import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
+import { type ReportedMeanwhile, reportMeanwhile } from './meanwhileReport.ts';
 import { checkTime, type ReportedStep, type ReportedTime, reportPath } from './timeReport.ts';
 import { type FailingSeverity, type Verdict, verdictOf } from './verdict.ts';
 
@@ -71,6 +72,8 @@ export interface CheckReport extends ComputedReport {
   readonly findings: readonly ReportedFinding[];
   /** The requests that a server answered with an error, by route and status. The most frequent first. */
   readonly failedRequests: readonly FailedRequests[];
+  /** What ran beside each failure. A failure without such a fact is not listed. It has no effect on the exit code. */
+  readonly meanwhile: readonly ReportedMeanwhile[];
   /** Only if the program is running: what has waited unusually long, the most suspicious first. */
   readonly waiting?: readonly ReportedWait[];
   /** What is still there at the end, or now, the most telling first. It has no effect on the exit code. */
@@ -208,6 +211,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     ...(stop !== null && { handledStop: stop.signal }),
     findings,
     failedRequests: findFailedRequests(trace),
+    meanwhile: reportMeanwhile(trace),
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     left: reportLeft(trace),
     ...reportIdleWaits(trace),

@@ -9,6 +9,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { extentOf } from '../../report/extent.ts';
 import { describeUnseenMessages, missingTexts } from '../../report/missing.ts';
 import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
+import { type ReportedMeanwhile, reportMeanwhile } from './meanwhileReport.ts';
 
 /** Excerpts share the sections that overlap them. This limits the average number of reads per record, because a trace is untrusted. */
 const maxReadsPerRecord = 4;
@@ -26,6 +27,7 @@ export function checkRun(
       findings: reportFindings(trace),
       missing: [...missingTexts(trace), ...describeCutSearches(trace), ...describeUnseenMessages(trace)],
       failedRequests: findFailedRequests(trace),
+      meanwhile: reportMeanwhile(trace),
       extent: extentOf(trace),
     };
   });
@@ -40,6 +42,7 @@ export function checkRun(
     report: {
       ...withFindings({ ...last, extent }, findings),
       failedRequests: mergeFailures([...earlier, last].flatMap((part) => part.failedRequests)),
+      meanwhile: mergeMeanwhile([...earlier, last].flatMap((part) => part.meanwhile)),
       missing: [...new Set([last, ...earlier].flatMap(({ missing }) => missing))],
     },
     trace,
@@ -68,6 +71,11 @@ function mergeFindings(parts: readonly ReadonlyMap<string, ReportedFinding>[]): 
     if (known === undefined || (compareRank(finding, known) || known.count - finding.count) < 0) merged.set(id, finding);
   }
   return [...merged.values()].sort(compareRank);
+}
+
+/** Excerpts overlap, so two of them can have the same failure. */
+function mergeMeanwhile(all: readonly ReportedMeanwhile[]): readonly ReportedMeanwhile[] {
+  return [...new Map(all.map((section) => [section.failure, section])).values()];
 }
 
 /** Like findings, each has the count of the excerpt in which it is most frequent. */

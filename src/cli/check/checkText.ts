@@ -15,6 +15,7 @@ import { type CheckReport, caveatsOf, extentOfPath, invariantTexts, isHang, isUn
 import { computedLines } from './computedReport.ts';
 import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
+import { meanwhileLines } from './meanwhileReport.ts';
 import { workloadSections, workloadSummary } from './workloadText.ts';
 
 const maxPathLines = 10;
@@ -38,6 +39,7 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...workloadSummary(report.workload, style),
     ...(findings.length === 0 && !isUndecided(report) ? ['', withoutFindings(report), ...advice] : []),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
+    ...textSection(meanwhileLines(report.meanwhile, style), style, 'Meanwhile'),
     ...textSection(invariants, style),
     ...textSection(memoryLines(report, style), style),
     ...waitingSection(report, false, style),

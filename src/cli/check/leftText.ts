@@ -1,14 +1,14 @@
-// Formats what is left for a terminal: all of it for `check`, and its most telling lines after `run`.
+// Formats what is left for a terminal: all of it for `check`, and after `run` only what can explain a hang or a finding.
 
 import { isTelling } from '../../analysis/left/left.ts';
-import { isFailure } from '../../analysis/rules/allRules.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
-import type { CheckReport } from './checkReport.ts';
-import type { IdleWait, ReportedLeft } from './leftReport.ts';
+import { type CheckReport, isHang } from './checkReport.ts';
+import type { ReportedLeft } from './leftReport.ts';
 
 const maxLinesAfterRun = 5;
-const maxPlacesAfterRun = 3;
+/** Many correct programs leave these, such as the unread body of a response. The other kinds are work that never ended. */
+const resourceKinds: ReadonlySet<ReportedLeft['kind']> = new Set(['stream', 'child', 'listeners', 'timers', 'handle', 'generator']);
 /** These can be the cause of a finding at their line. The others would only repeat it. */
 const addsToFindings: ReadonlySet<ReportedLeft['kind']> = new Set(['stream', 'child', 'callback', 'refused']);
 
@@ -32,7 +32,7 @@ export function leftSection(report: CheckReport, style: TextStyle): readonly str
         indented(`${message}: ${formatLocation(place, style)}`, style, 2).map(style.colors.dim),
       ),
     ]),
-    ...countOfWaits(report, report.idleWaits ?? [], Infinity, style).flatMap((line) => indented(line, style)),
+    ...countOfWaits(report, style).flatMap((line) => indented(line, style)),
     ...leftNotes.flatMap((note) => indented(note, style).map(style.colors.dim)),
   ];
   const title = waiting === undefined ? 'What is left' : 'What is there now';
@@ -46,18 +46,21 @@ export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: st
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
   // A server is meant to run until it is stopped, with its sockets, pools and timers.
   const hasNotEnded = wasStopped && !report.left.some(({ isServer }) => isServer);
-  const entries = withoutRepeats(report).filter((entry) => (hasNotEnded || isTelling(entry)) && isNew(entry));
+  const canExplain = hasNotEnded || report.memoryGrowth !== undefined || hasUnendedWait(report);
+  const isRelated = ({ kind, place }: ReportedLeft): boolean =>
+    canExplain || !resourceKinds.has(kind) || said.has(`${place.file}:${place.line}`);
+  const entries = withoutRepeats(report).filter((entry) => (hasNotEnded || isTelling(entry)) && isNew(entry) && isRelated(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
-  // An error cuts off the work in progress, and must stay on the screen.
-  const isCutOff = wasStopped || report.findings.some(isFailure);
-  const idle = isCutOff ? [] : (report.idleWaits ?? report.left.filter(({ kind, isUnusual }) => kind === 'wait' && !isUnusual));
   return [
     ...shown.flatMap((entry) =>
       wrap(`left: ${printable(lineOf(entry, style))}`, style.width).map((line, at) => (at === 0 ? line : indent + line)),
     ),
     ...moreLines(entries.length - shown.length, style, `: trace-concurrency check ${trace}`),
-    ...countOfWaits(report, idle, maxPlacesAfterRun, style).flatMap((line) => wrap(printable(line), style.width)),
   ];
+}
+
+function hasUnendedWait(report: CheckReport): boolean {
+  return isHang(report) || report.left.some((entry) => (entry.kind === 'wait' || entry.kind === 'call') && isTelling(entry));
 }
 
 function linesOfFindings({ findings }: CheckReport): ReadonlySet<string> {
@@ -66,14 +69,13 @@ function linesOfFindings({ findings }: CheckReport): ReadonlySet<string> {
 }
 
 /** One line, or none if the findings have named all of the waits. */
-function countOfWaits(report: CheckReport, all: readonly IdleWait[], maxPlaces: number, style: TextStyle): readonly string[] {
+function countOfWaits(report: CheckReport, style: TextStyle): readonly string[] {
   const said = linesOfFindings(report);
-  const waits = all.filter(({ place }) => !said.has(`${place.file}:${place.line}`));
+  const waits = (report.idleWaits ?? []).filter(({ place }) => !said.has(`${place.file}:${place.line}`));
   if (waits.length === 0) return [];
   const count = waits.reduce((sum, wait) => sum + wait.count, 0);
-  const places = waits.slice(0, maxPlaces).map(({ place }) => formatLocation(place, style));
-  const rest = waits.length > maxPlaces ? ', and more that check lists' : '';
-  return [`${count === 1 ? '1 call was' : `${count} calls were`} left waiting, which may be intentional: ${places.join(', ')}${rest}`];
+  const places = waits.map(({ place }) => formatLocation(place, style));
+  return [`${count === 1 ? '1 call was' : `${count} calls were`} left waiting, which may be intentional: ${places.join(', ')}`];
 }
 
 function lineOf({ message, place }: ReportedLeft, style: TextStyle): string {

@@ -17,6 +17,7 @@ import {
 import { predictionText } from './checkText.ts';
 import { computedMarkdown } from './computedReport.ts';
 import { isShownInCycle, partySentence } from './cycleText.ts';
+import { withNewLines } from './meanwhileReport.ts';
 import { workloadMarkdown } from './workloadText.ts';
 
 export interface MarkdownPage {
@@ -38,6 +39,7 @@ const limits = {
   missing: 280,
   waiting: 200,
   left: 300,
+  meanwhile: 400,
   invariants: 120,
   gap: 200,
   message: 280,
@@ -79,9 +81,13 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
 }
 
 function noteLists(report: CheckReport): readonly string[] {
-  const { waiting = [], left, overlap, leftNotes } = report;
+  const { meanwhile, waiting = [], left, overlap, leftNotes } = report;
   const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle).map(({ message }) => message);
+  const facts = withNewLines(meanwhile).flatMap(({ failure, facts: own }) =>
+    own.map(({ message, place }) => ({ message: `${failure} ${message}`, place })),
+  );
   return [
+    listOf('Meanwhile', facts, limits.meanwhile, limits.gap),
     listOf('Invariants', invariantTexts(report), limits.invariants, limits.command),
     listOf('Waiting now', unusual, limits.waiting, limits.name),
     listOf('What is left', [...left, ...(overlap === undefined ? [] : [overlap]), ...leftNotes], limits.left, limits.name),

@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
+import { isServingWorker } from '../../analysis/handles/servingWorkers.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
@@ -18,12 +19,13 @@ import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedText } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
-import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
+import { formatBytes, formatDuration } from '../../text/format.ts';
 import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
 import { cpuNoteLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
+import { meanwhileLines, withNewLines } from '../check/meanwhileReport.ts';
 import { workloadSummary } from '../check/workloadText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
@@ -39,6 +41,7 @@ const maxFindings = 5;
 /** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
 const otherLines = 17;
 const minFindings = 3;
+const maxFailures = 2;
 const maxMissing = 2;
 const maxComputed = 3;
 
@@ -74,6 +77,7 @@ export function reportRun(
       verdict: report.verdict,
       headline: report.headline,
       findings: report.findings,
+      meanwhile: report.meanwhile,
       left: report.left,
       idleWaits: report.idleWaits,
       valuesNote: report.valuesNote,
@@ -96,14 +100,10 @@ export function reportRun(
     ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, maxLines, outcome.length - 1),
+    ...meanwhileSection(report, showPath(result.trace), style),
     ...memoryLines(report, style),
     ...(needsRoomForFindings ? [] : cpuNoteLines(report, style)),
-    ...leftAfterRun(
-      report,
-      report.handledStop !== undefined || (header.ended !== null && isStop(header.ended)),
-      showPath(result.trace),
-      style,
-    ),
+    ...leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style),
     ...computedLines(report, maxComputed, style),
     ...missingSection(
       [
@@ -135,6 +135,13 @@ function searchRun(path: string, needsWhole: boolean): { readonly trace: Trace; 
 
   const report = createCheckReport(trace, damage, { isBrief: true });
   return isShortened && report.findings.length > 0 ? searchRun(path, true) : { trace, report };
+}
+
+/** A worker is meant to run until it is stopped. */
+function wasStoppedEarly(trace: Trace, { handledStop }: CheckReport): boolean {
+  const { ended } = trace.header;
+  const wasStopped = handledStop !== undefined || (ended !== null && isStop(ended));
+  return wasStopped && !trace.threads.some((_, thread) => isServingWorker(trace, thread));
 }
 
 function hasRequests({ spans }: Trace): boolean {
@@ -177,17 +184,28 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
   return [
     ...lines,
     ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`),
-    ...overlapLines(report, trace, style),
+    ...packageOverlapLines(report, style),
   ];
 }
 
-function overlapLines({ findings }: CheckReport, trace: string, style: TextStyle): readonly string[] {
-  const overlaps = findings.filter(({ isUnproven }) => isUnproven);
-  const count = overlaps.length;
-  if (count === 0) return [];
-  const text = `Calls overlapped in a database at ${formatQuantity(count, 'line')}, with no sign of harm: trace-concurrency check ${trace}`;
-  const inPackage = overlaps.find(({ suggestion }) => suggestion?.includes('--include'))?.suggestion;
-  return [style.colors.dim(`${indent}${text}`), ...(inPackage ? indented(inPackage, style) : [])];
+/** Calls that overlapped in a database without known harm are left to `check`, unless the code of a package decides about the harm. */
+function packageOverlapLines({ findings }: CheckReport, style: TextStyle): readonly string[] {
+  const inPackage = findings.find(({ isUnproven, suggestion }) => isUnproven && suggestion?.includes('--include'));
+  if (inPackage === undefined) return [];
+  return [
+    ...indented('Calls overlapped in a database, in statements that a package sent.', style),
+    ...indented(inPackage.suggestion!, style),
+  ];
+}
+
+function meanwhileSection({ meanwhile }: CheckReport, trace: string, style: TextStyle): readonly string[] {
+  const shown = withNewLines(meanwhile).slice(0, maxFailures);
+  if (shown.length === 0) return [];
+  return [
+    style.colors.heading('Meanwhile'),
+    ...meanwhileLines(shown, style),
+    ...moreLines(meanwhile.length - shown.length, style, `: trace-concurrency check ${trace}`),
+  ];
 }
 
 function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {

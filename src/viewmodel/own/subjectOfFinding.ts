@@ -98,7 +98,7 @@ function callersOf(trace: Trace, call: TaskIndex): readonly TaskIndex[] {
   return creators.filter((task, at) => hasStarted(task, at) || outlasts(task)).slice(0, maxCallers);
 }
 
-function notesOfAccesses({ accesses = [], errorSteps = [] }: Finding): Notes {
+export function notesOfAccesses({ accesses = [], errorSteps = [] }: Pick<Finding, 'accesses' | 'errorSteps'>): Notes {
   return [...accesses, ...errorSteps]
     .slice(0, maxListed)
     .map(({ deed, ...access }) => ({ ...access, text: typeof deed === 'string' ? deed : translateText(deed) }));

@@ -33,6 +33,7 @@ import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { criticalSteps, endOfGuessedTimer, isStepOnLanes, totalOfPart } from './criticalSteps.ts';
 import { leftListOf } from './leftList.ts';
+import { listMeanwhile } from './listMeanwhile.ts';
 import { numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
 import { routesOf } from './routes.ts';
@@ -101,6 +102,8 @@ export function* createStory(
   const exercised = hasServed || ofEarlierStarts.length > 0 ? findExercisedFunctions(trace, isLatest) : [];
   const left = leftListOf(trace, null, findings);
   yield;
+  const meanwhile = listMeanwhile(trace);
+  yield;
   const failure = describeUnexplainedFailure(trace);
   // The last line of an error report is a fragment of it, and the findings say more.
   const endsWithReport = gotStuck(trace, findings) || countActivities(trace, 'test', ['failed']) > 0;
@@ -126,6 +129,7 @@ export function* createStory(
     routes,
     waiting: findLongWaits(trace),
     left,
+    ...(meanwhile.length > 0 && { meanwhile }),
     program,
     path: binSteps(criticalSteps(trace, time), binNs),
   };

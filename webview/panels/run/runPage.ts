@@ -11,6 +11,7 @@ import type { ViewState } from '../../state/viewState.ts';
 import { isHeadlineVerdict, verdictOf } from './findingLines.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
+import { meanwhileSection } from './meanwhileSection.ts';
 import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
 import { findingSection, timeAndTraffic } from './storySections.ts';
@@ -45,6 +46,7 @@ export function findingsPage(
     ),
     sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
+    meanwhileSection(story, actions),
     isWorkloadFirst || workload === null ? null : element('p', { class: 'dim' }, workload),
     story.hasValues ? wrongResult : null,
     earlierStartsSection(story, actions),

@@ -1,5 +1,6 @@
 // What the sections of a story can do in their view.
 
+import type { RowSubject } from '../../../src/layout/rows/rowLayout.ts';
 import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import type { ViewHost } from '../../host/host.ts';
@@ -17,6 +18,8 @@ export interface StoryActions extends LeftActions {
   readonly recordValues?: ((options: string) => void) | undefined;
   /** Selects a row of its evidence, by default the first. For a race, a deadlock or a failure, the lanes become those of its calls. */
   showFinding(finding: NumberedFinding, position?: number): void;
+  /** Replaces the lanes with those of some calls. */
+  showCalls(subject: RowSubject): void;
   /** Emphasizes the steps of an action on the critical path; null for none. */
   highlight(action: string | null): void;
 }
@@ -46,6 +49,7 @@ export function createStoryActions({ store, links, source, host, rowControl, sto
       if (subject === undefined) return select();
       storedStory.withRows(() => void rowControl.setSubject(subject).then(select, onError));
     },
+    showCalls: (subject) => storedStory.withRows(() => void rowControl.setSubject(subject).catch(onError)),
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };
 }

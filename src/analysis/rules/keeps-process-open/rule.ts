@@ -17,6 +17,7 @@ import type { Found, Rule } from '../../findings/rule.ts';
 import { labelOf } from '../../handles/describeHandle.ts';
 import type { OpenHandle } from '../../handles/openHandles.ts';
 import { handlesOpenDuring } from '../../handles/openHandles.ts';
+import { isServingWorker } from '../../handles/servingWorkers.ts';
 import { findStops, type Stop } from '../../handles/stoppedProcesses.ts';
 import { testEndsOf } from '../../handles/testEnds.ts';
 import { thresholds } from './thresholds.ts';
@@ -42,7 +43,7 @@ export const keepsProcessOpen: Rule = {
   help: [
     `Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by ${thresholds.minDelayNs.text} or more and then had no visible effect, such as the loser of a \`Promise.race\`.`,
     'Close each handle in a `finally` block or in an `after` hook of the tests. Call `unref()` on those that should not keep the process running.',
-    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server gets none, because it is meant to stay. The exception is a server that never had a client, if the top-level code went on to await other work, and all of that has ended. A command of `--start` gets no finding when it is stopped, unless its tests have ended or it has outlived a signal that it handled. A UDP socket is a server if the program has called `bind` and listens for messages. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
+    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server, or a worker that still serves a queue or a channel, gets none, because it is meant to stay. The exception is a server that never had a client, if the top-level code went on to await other work, and all of that has ended. A command of `--start` gets no finding when it is stopped, unless its tests have ended or it has outlived a signal that it handled. A UDP socket is a server if the program has called `bind` and listens for messages. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
   thresholds,
@@ -55,6 +56,7 @@ export const keepsProcessOpen: Rule = {
       .filter(({ thread }) => trace.threads[thread].busySinceNs === undefined)
       // The commands of a cluster are meant to run until it is stopped.
       .filter(({ thread, overdue }) => (overdue !== null && overdue !== 'work') || !isInCluster(trace, thread))
+      .filter(({ thread, overdue }) => overdue !== null || !isServingWorker(trace, thread))
       .map((stop) => describeStop(trace, stop))
       .concat(findLingering(trace).map((each) => describeLingering(trace, each)));
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
