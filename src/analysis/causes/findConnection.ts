@@ -1,6 +1,7 @@
 // Explains why one event happened before another: by a chain of causes, or only by the order in which threads ran their callbacks.
 
 import type { EventIndex } from '../../model/trace/indexes.ts';
+import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
@@ -38,7 +39,7 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
   // An event outside of all blocks has the end of the previous one as its point.
   if (from !== null && from.block === to?.block)
     return { kind: to.atNs === trace.events.timeNs.at(second) ? 'synchronous' : 'undecided', steps: [] };
-  const path = from === null || to === null ? 'undecided' : searchPath(trace, from, to);
+  const path = from === null || to === null ? 'undecided' : searchPath(trace, from, to, ({ isPresumed }) => !isPresumed);
   if (typeof path === 'string') {
     const isKnown = path === 'scheduled' && hasWholeLives(trace, from!, to!);
     return { kind: isKnown ? 'scheduled' : 'undecided', steps: edgesBetween(clocks, first, second) };
@@ -53,17 +54,26 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
   return { kind: 'causal', steps: collector.steps.reverse() };
 }
 
-/** Whether a chain of recorded causes leads from one point to a later one. A thread that was killed afterwards has all of these records. */
+/**
+ * Whether a chain of causes can lead from one point to a later one. Presumed causes count, because the chains through libraries and sockets
+ * have links without a record. A thread that was killed afterwards still has all the records that this needs.
+ */
 export function orderOfPoints(trace: Trace, from: Point, to: Point): 'ordered' | 'unordered' | 'undecided' {
   const [fromThread, toThread] = [threadOfSlice(trace, from.block), threadOfSlice(trace, to.block)];
   if (from.block === to.block) return 'ordered';
   // An untraced shell can have started one program after the other.
   if (trace.threads[fromThread].endNs < trace.threads[toThread].startNs) return 'ordered';
   if (!threadHas(trace, fromThread, 'all records') || !threadHas(trace, toThread, 'all records')) return 'undecided';
-  const path = searchPath(trace, from, to);
+  const path = searchPath(trace, from, to, (hop) => !isEarlierRead(trace, hop));
   if (typeof path !== 'string') return 'ordered';
   const isKnown = path === 'scheduled' && traceHas(partWithContacts(trace, [fromThread, toThread]), 'all records');
   return isKnown ? 'unordered' : 'undecided';
+}
+
+/** Unrelated calls share the socket to a database, so one of its callbacks does not cause the next. */
+function isEarlierRead(trace: Trace, { isPresumed, block, to }: Hop): boolean {
+  const { task, previous } = trace.slices;
+  return isPresumed && previous[to.block] === block && resourceOf(trace, task[block]) === 'tcp socket';
 }
 
 function hasWholeLives(trace: Trace, from: Point, to: Point): boolean {
@@ -72,7 +82,7 @@ function hasWholeLives(trace: Trace, from: Point, to: Point): boolean {
 }
 
 /** Depth first, back from `to`, and the latest hop first: if the chain of causes of `to` passes `from`, that is the path. */
-function searchPath(trace: Trace, from: Point, to: Point): Path | null | 'scheduled' | 'undecided' {
+function searchPath(trace: Trace, from: Point, to: Point, isCause: (hop: Hop) => boolean): Path | null | 'scheduled' | 'undecided' {
   const { slices, header } = trace;
   const reachedNs = new Map<number, number>();
   const stack: Path[] = [];
@@ -82,7 +92,7 @@ function searchPath(trace: Trace, from: Point, to: Point): Path | null | 'schedu
     if (fromStart === undefined && startsThreadOf(trace, from, point)) fromStart = rest;
     const hops = hopsInto(trace, point);
     work += hops.length;
-    for (const hop of hops.toReversed()) if (!hop.isPresumed && hop.to.atNs <= point.atNs) stack.push({ hop, rest });
+    for (const hop of hops.toReversed()) if (isCause(hop) && hop.to.atNs <= point.atNs) stack.push({ hop, rest });
   };
   expand(to, null);
   for (let path = stack.pop(); path !== undefined; path = stack.pop()) {

@@ -31,6 +31,8 @@ interface Pair {
   readonly later: Use;
   /** The one of the two that is not the failing call's. */
   readonly other: Use;
+  /** Set if `earlier` is of other work. That need not overlap with the call of `later`, but with the failing one, which started then. */
+  readonly sinceNs?: number;
 }
 
 /** Only the last uses before a failure are compared with their neighbors. */
@@ -40,13 +42,15 @@ const kindsWithData: ReadonlySet<Resource['kind']> = new Set(['table', 'key', 'f
 export function findConflictingUses(trace: Trace, failure: Failure, max: number): readonly Fact[] {
   const own = lastUses(trace, (use) => use.startNs <= failure.endNs && isOwnUse(trace, failure, use));
   // A call that was already running can make its change after the failure, as when a test reads too early.
-  const wasRunning = ({ task }: Use): boolean => trace.tasks.createdNs.at(task) <= failure.endNs;
+  const isInTime = ({ task, verb, startNs }: Use): boolean =>
+    (verb === 'close' ? startNs : trace.tasks.createdNs.at(task)) <= failure.endNs;
   const pairs = own.flatMap(({ resource, at, use }): readonly Pair[] => {
     const before = findNearestChange(trace, resource, at, -1);
+    const since = before !== undefined && !isOwnUse(trace, failure, before) && { sinceNs: failure.startNs };
     const after = use.verb === 'read' ? findNearestChange(trace, resource, at, 1) : undefined;
     return [
-      ...(after !== undefined && wasRunning(after) ? [{ resource, earlier: use, later: after, other: after }] : []),
-      ...(before === undefined ? [] : [{ resource, earlier: before, later: use, other: before }]),
+      ...(after !== undefined && isInTime(after) ? [{ resource, earlier: use, later: after, other: after }] : []),
+      ...(before === undefined ? [] : [{ resource, earlier: before, later: use, other: before, ...since }]),
     ];
   });
   return describeFirst(trace, pairs, max);
@@ -78,11 +82,11 @@ function describeFirst(trace: Trace, pairs: readonly Pair[], max: number): reado
   const facts = new Map<string, Fact>();
   for (const pair of pairs) {
     if (facts.size === max) break;
-    const { resource, earlier, later, other } = pair;
+    const { resource, earlier, later, other, sinceNs } = pair;
     const lines = [earlier, later].map((use) => lineOfUse(trace, use));
     if (lines.includes(null)) continue;
     const key = String(lines.map((line) => `${line!.file}:${line!.line}`).sort());
-    if (facts.has(key) || !canDiffer(trace, pair) || !areUnordered(trace, resource, earlier, later)) continue;
+    if (facts.has(key) || !canDiffer(trace, pair) || !areUnordered(trace, resource, earlier, later, sinceNs)) continue;
     const message = translatableText(
       'Concurrent calls used {0}: {1}, and {2} later {3}.',
       objectOf(trace, pair),

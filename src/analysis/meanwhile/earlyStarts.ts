@@ -17,7 +17,7 @@ import { tasksOfActivity } from '../attribution/owners.ts';
 import { nearestUserCode } from '../blocks/nearestUserCode.ts';
 import { functionName } from '../findings/rule.ts';
 import { connectionResourcesOf } from '../shared/commandResources.ts';
-import { activityOfUse, describeUse } from '../shared/describeUses.ts';
+import { activityOfUse, deedOf, lineOfUse } from '../shared/describeUses.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
 import { type Fact, factOfUses } from './fact.ts';
 import type { Failure } from './failures.ts';
@@ -42,14 +42,16 @@ function findEarlyMessage(trace: Trace, { activity, startNs }: Failure): Fact | 
     )
     .filter((use) => use.task >= 0 && activityOfUse(trace, use) === owner.span)
     .sort((a, b) => a.startNs - b.startNs);
-  if (open === undefined) return undefined;
+  const openAt = open && lineOfUse(trace, open);
+  if (!openAt) return undefined;
 
   const sender = exactNameOf(trace, owner.span);
   const message = translatableText(
-    'The message from {0} started it before {1} had completed {2}.',
+    'The message from {0} started it before its sender {1} had completed {2} at {3}.',
     shortLocation(sentAt),
     sender,
-    describeUse(trace, open),
+    deedOf(trace, open),
+    shortLocation(openAt),
   );
   const fact = factOfUses(trace, message, open, [open]);
   const handler = tasksOfActivity(trace, activity)[0] ?? -1;

@@ -82,7 +82,10 @@ function contextOf(trace: Trace, use: Use, rival: Use): TextValue | null {
   const { kind, name } = trace.spans;
   const activity = activityOfUse(trace, use);
   if (activity >= 0 && activity !== activityOfUse(trace, rival)) {
-    if (kind[activity] === spanCode.test) return translatableText('the test "{0}"', trace.strings[name[activity]]);
+    const test = kind[activity] === spanCode.test ? trace.strings[name[activity]] : undefined;
+    // The function of a test is named after that test.
+    if (test !== undefined && use.task >= 0 && nameOfTask(trace, use.task).includes(`'${test}'`)) return null;
+    if (test !== undefined) return translatableText('the test "{0}"', test);
     if (kind[activity] === spanCode.request || (servedCodes.has(kind[activity]) && use.thread === rival.thread))
       return exactNameOf(trace, activity);
   }

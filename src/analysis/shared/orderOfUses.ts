@@ -1,16 +1,23 @@
 // Decides whether two uses of a resource conflict, and whether a recorded cause orders them.
 
+import { servedCodes } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { unknownHash } from '../../model/trace/commandContent.ts';
 import type { Command } from '../../model/trace/commands.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { endOfActivity } from '../activities/endOfActivity.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
 import { hasFailed } from '../attribution/commandFacts.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { orderOfPoints } from '../causes/findConnection.ts';
 import { conflictOfCommands, seeSameRows } from '../databases/conflicts.ts';
+import { callersOf } from '../databases/races/callers.ts';
 import { accessesByCommand } from '../databases/rowAccesses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { activityOfUse } from './describeUses.ts';
 import type { Resource, Use } from './resource.ts';
 
 /** A use is compared with this many on each side. Beyond them, its neighbor is unknown. */
@@ -46,15 +53,20 @@ function isInConflict(trace: Trace, use: Use, change: Use): boolean {
 /** Conditions with a range can't be compared by hashes, but two results that agree in all columns of a row can. */
 function haveReturnedSameRow(trace: Trace, a: Command, b: Command): boolean {
   const [first, second] = [a, b].map((command) => accessesByCommand(trace).get(command));
-  if (first?.length !== 1 || second?.length !== 1 || !first[0].statement.returnsAll || !second[0].statement.returnsAll) return false;
+  if (first?.length !== 1 || second?.length !== 1 || ![first[0], second[0]].every(({ statement }) => statement.aliases.get('*') === '*'))
+    return false;
   if (seeSameRows(first[0], second[0]) !== 'yes') return false;
   const rows = new Set(first[0].content.cells.filter((cells) => !cells.includes(unknownHash)).map(String));
   return second[0].content.cells.some((cells) => rows.has(String(cells)));
 }
 
-/** True only if the trace shows that nothing made `later` wait for `earlier`. */
-export function areUnordered(trace: Trace, resource: Resource, earlier: Use, later: Use): boolean {
+/**
+ * True only if the work for both uses overlapped in time, and nothing made `later` wait for `earlier`. The absence of a cause alone is no
+ * evidence, because a library can order two calls without a record. `sinceNs`: the work for `later` counts from then on at the latest.
+ */
+export function areUnordered(trace: Trace, resource: Resource, earlier: Use, later: Use, sinceNs: Nanoseconds = later.startNs): boolean {
   if (earlier.task < 0 || later.task < 0 || earlier.task === later.task) return false;
+  if (timeOfWork(trace, earlier, later).toNs <= Math.min(sinceNs, timeOfWork(trace, later, earlier).fromNs)) return false;
   const start = startOf(trace, later);
   return !hasSeenChange(trace, resource, earlier, later) && endsOf(trace, earlier).every((end) => isUnorderedWith(trace, end, start));
 }
@@ -66,6 +78,17 @@ export function isUnorderedWith(trace: Trace, from: Point | null, to: Point | nu
   const order = orderOfPoints(trace, from, to);
   if (order === 'undecided') budget.undecided--;
   return order === 'unordered';
+}
+
+/** The life of the calls, and of the request or job, that a use does not share with its rival. */
+function timeOfWork(trace: Trace, use: Use, rival: Use): TimeRange {
+  const { tasks, spans } = trace;
+  const [own, others] = [use, rival].map(({ task, startNs }) => callersOf(trace, { task, wait: -1 }, startNs).map((caller) => caller.task));
+  const lives = own.filter((task) => !others.includes(task)).map((task) => [tasks.createdNs.at(task), taskEnd(trace, task)]);
+  const activity = activityOfUse(trace, use);
+  if (servedCodes.has(spans.kind[activity]) && activity !== activityOfUse(trace, rival))
+    lives.push([spans.startNs.at(activity), endOfActivity(trace, activity)]);
+  return { fromNs: Math.min(use.startNs, ...lives.map(([fromNs]) => fromNs)), toNs: Math.max(use.endNs, ...lives.map(([, toNs]) => toNs)) };
 }
 
 /** Where its call asked for it. A pool can send a command much later, and because of another call. */

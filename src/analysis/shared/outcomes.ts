@@ -38,7 +38,7 @@ function outcomeOfWrite({ content: { count }, session }: RowAccess): Translatabl
 }
 
 function outcomeOfLock(trace: Trace, command: Command): TranslatableText | null {
-  if (!command.isInTransaction) return translatableText('outside of a transaction, so its lock ended with the statement');
+  if (!command.isInTransaction) return translatableText('its lock ended with the statement, because no transaction was open');
   const transaction = transactionsByCommand(trace).get(command);
   if (transaction === undefined || transaction.ending === 'unknown') return null;
   return transaction.ending === 'open'
