@@ -173,12 +173,12 @@ export class Shrinker {
 }
 
 /**
- * For a pair whose usual order the control run could not restore. A timer counts only if that run has kept the outcome too, and if its
+ * For a pair whose usual order the control run could not restore. A timer or an immediate counts only if that run has kept the outcome too, and if its
  * line fired once: any delay moves a step past some turn of a loop.
  */
 function standsWithoutControl(pair: DecidingPair, hasKeptOutcome: boolean): boolean {
   const firesOnce = ([thread, timer]: TimerStep): boolean =>
-    thread.steps.every((step) => step === timer || step.kind !== 'timer' || lineOf(thread, step) !== lineOf(thread, timer));
+    thread.steps.every((step) => step === timer || step.kind !== timer.kind || lineOf(thread, step) !== lineOf(thread, timer));
   return timersOf(pair).every((timer) => hasKeptOutcome && firesOnce(timer));
 }
 
@@ -189,7 +189,7 @@ function timersOf({ failing, first, passing, second }: DecidingPair): readonly T
     [failing, first],
     [passing, second],
   ];
-  return steps.filter(([, { kind }]) => kind === 'timer');
+  return steps.filter(([, { kind }]) => stepTraits[kind].delay === 'pause');
 }
 
 /** The delay that makes a step late. One that can't be slow itself, such as the closing of a pipe, is late if its cause is. */

@@ -8,6 +8,8 @@ import { findRowRaces, isWarning } from '../../analysis/databases/races/findRowR
 import type { RowRace } from '../../analysis/databases/races/rowRace.ts';
 import { runsBefore } from '../../analysis/databases/races/visibility.ts';
 import { callerOf } from '../../analysis/services/transactions.ts';
+import { useOf } from '../../analysis/shared/commandResources.ts';
+import { lineOfUse } from '../../analysis/shared/describeUses.ts';
 import { explainCommands, explainStatements, senders } from '../../explore/commands/decidingCommands.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
@@ -17,12 +19,15 @@ import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { markedCommand } from '../../viewmodel/own/decidingOrder.ts';
 
-/** Null unless both events are commands of the trace of the failing run. */
-export function withLocatedCommands({ order }: FailureExplanation, trace: Trace): FailureExplanation | null {
-  const first = markedCommand(trace, 0);
-  const second = markedCommand(trace, 1);
+/**
+ * Null unless both events are commands. The failing run can end before the second one, so the passing run is asked next, in which they
+ * have the opposite order.
+ */
+export function withLocatedCommands({ order }: FailureExplanation, trace: Trace, hasPassed = false): FailureExplanation | null {
+  const first = markedCommand(trace, hasPassed ? 1 : 0);
+  const second = markedCommand(trace, hasPassed ? 0 : 1);
   if (order === null || first === undefined || second === undefined) return null;
-  return explainCommands(locate(order[0], trace, first, second), locate(order[1], trace, second, first));
+  return explainCommands(locate(order[0], trace, first, second, false), locate(order[1], trace, second, first, true));
 }
 
 /**
@@ -37,7 +42,7 @@ export function withRacingStatements({ order, delays }: FailureExplanation, fail
   const race = added[0]![1].find((each) => isWarning(each) && runsBefore(failing, each.read.command, each.other.command));
   if (race === undefined) return null;
   const describe = (event: DecidingEvent, command: Command, other: Command): DecidingEvent =>
-    locate({ ...event, text: translatableText('{0}', statementName(failing, command)) }, failing, command, other);
+    locate({ ...event, text: translatableText('{0}', statementName(failing, command)) }, failing, command, other, false);
   const first = describe(order[0], race.read.command, race.other.command);
   const second = describe(order[1], race.other.command, race.read.command);
   return { ...explainStatements(first, second), delays };
@@ -51,19 +56,19 @@ function racesByLine(trace: Trace): ReadonlyMap<string, readonly RowRace[]> {
   });
 }
 
-function locate(event: DecidingEvent, trace: Trace, command: Command, other: Command): DecidingEvent {
-  const place = lineOfCommand(trace, command);
+function locate(event: DecidingEvent, trace: Trace, command: Command, other: Command, namesThread: boolean): DecidingEvent {
+  const place = lineOfUse(trace, useOf(trace, command));
   const text = place === null ? event.text : translatableText('{0} ({1})', event.text, shortLocation(place));
-  return { ...event, place, text: withSender(text, trace, command, other) };
+  return { ...event, place, text: withSender(text, trace, command, other, namesThread) };
 }
 
 /** Of the two requests, the first is the one that has started earlier. */
-function withSender(text: TranslatableText, trace: Trace, command: Command, other: Command): TranslatableText {
+function withSender(text: TranslatableText, trace: Trace, command: Command, other: Command, namesThread: boolean): TranslatableText {
   const ownNs = startOfRequest(trace, command);
   const otherNs = startOfRequest(trace, other);
   if (ownNs < otherNs) return senders.firstRequest(text);
   if (ownNs > otherNs) return senders.secondRequest(text);
-  const isElsewhere = threadOf(trace, command) !== threadOf(trace, other) && command === markedCommand(trace, 1);
+  const isElsewhere = namesThread && threadOf(trace, command) !== threadOf(trace, other);
   return isElsewhere ? senders.otherThread(text) : text;
 }
 

@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
+import { isServingWorker } from '../../analysis/handles/servingWorkers.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
@@ -20,6 +21,7 @@ import { cpuNoteLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
+import { meanwhileLines, withNewLines } from '../check/meanwhileReport.ts';
 import { workloadSummary } from '../check/workloadText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
@@ -36,6 +38,7 @@ const maxFindings = 5;
 /** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
 const otherLines = 17;
 const minFindings = 3;
+const maxFailures = 2;
 const maxMissing = 2;
 const maxComputed = 3;
 
@@ -74,6 +77,7 @@ export function reportRun(
       verdict: report.verdict,
       headline: report.headline,
       findings: report.findings,
+      meanwhile: report.meanwhile,
       left: report.left,
       idleWaits: report.idleWaits,
       valuesNote: report.valuesNote,
@@ -94,14 +98,10 @@ export function reportRun(
     ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, maxLines, outcome.length - 1),
+    ...meanwhileSection(report, showPath(result.trace), style),
     ...memoryLines(report, style),
     ...(needsRoomForFindings ? [] : cpuNoteLines(report, style)),
-    ...leftAfterRun(
-      report,
-      report.handledStop !== undefined || (header.ended !== null && isStop(header.ended)),
-      showPath(result.trace),
-      style,
-    ),
+    ...leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style),
     ...computedLines(report, maxComputed, style),
     ...missingSection(
       [
@@ -134,6 +134,13 @@ function searchRun(path: string, needsWhole: boolean): { readonly trace: Trace; 
   return isShortened && report.findings.length > 0 ? searchRun(path, true) : { trace, report };
 }
 
+/** A worker is meant to run until it is stopped. */
+function wasStoppedEarly(trace: Trace, { handledStop }: CheckReport): boolean {
+  const { ended } = trace.header;
+  const wasStopped = handledStop !== undefined || (ended !== null && isStop(ended));
+  return wasStopped && !trace.threads.some((_, thread) => isServingWorker(trace, thread));
+}
+
 function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
   const [first, ...more] = wrap(printable(report.outcome), width);
   const end = describeExit(header.ended);
@@ -161,6 +168,16 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
     shown++;
   }
   return [...lines, ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`)];
+}
+
+function meanwhileSection({ meanwhile }: CheckReport, trace: string, style: TextStyle): readonly string[] {
+  const shown = withNewLines(meanwhile).slice(0, maxFailures);
+  if (shown.length === 0) return [];
+  return [
+    style.colors.heading('Meanwhile'),
+    ...meanwhileLines(shown, style),
+    ...moreLines(meanwhile.length - shown.length, style, `: trace-concurrency check ${trace}`),
+  ];
 }
 
 function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {

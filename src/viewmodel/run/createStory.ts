@@ -37,6 +37,7 @@ import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { criticalSteps, endOfGuessedTimer, isStepOnLanes, totalOfPart } from './criticalSteps.ts';
 import { leftListOf } from './leftList.ts';
+import { listMeanwhile } from './listMeanwhile.ts';
 import { numberFindings } from './numberFindings.ts';
 import { programSteps } from './programSteps.ts';
 import { routesOf } from './routes.ts';
@@ -105,6 +106,7 @@ export function* createStory(
   const exercised = hasServed || ofEarlierStarts.length > 0 ? findExercisedFunctions(trace, isLatest) : [];
   const left = leftListOf(trace, null, findings);
   yield;
+  const meanwhile = listMeanwhile(trace);
   const next = nextStepOf(trace, findings);
   yield;
   const failure = describeUnexplainedFailure(trace);
@@ -133,6 +135,7 @@ export function* createStory(
     routes,
     waiting: findLongWaits(trace),
     left,
+    ...(meanwhile.length > 0 && { meanwhile }),
     program,
     path: binSteps(criticalSteps(trace, time), binNs),
   };
