@@ -1,4 +1,4 @@
-// Finds the chunk of a connection whose size decides between passing and failing.
+// Tells a chunk whose size decides between passing and failing from chunks that differ by chance.
 
 import { type ScheduleStep, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
 import { positionsOf, swappedPairs } from './decidingPair.ts';
@@ -26,6 +26,20 @@ export function findJoinedChunk(
     if (samples.every((run) => (lengthIn(run) === lengthIn(passingRun)) === (run.failure === null))) return { thread, step };
   }
   return null;
+}
+
+/** The largest group of runs in which the same chunks have the same lengths, in the order of `runs`. */
+export function withUsualChunks(runs: readonly Run[]): readonly Run[] {
+  const lengths = runs.map(({ schedule }) => {
+    const chunks = schedule.threads.flatMap((thread) =>
+      userSteps(thread).map((step) => [`${thread.name} ${step.lineage}`, lengthOf(step)] as const),
+    );
+    return new Map(chunks.filter(([, length]) => length > 0));
+  });
+  const groups = lengths.map((own) =>
+    runs.filter((_, at) => [...own].every(([key, length]) => (lengths[at]!.get(key) ?? length) === length)),
+  );
+  return groups.reduce((largest, group) => (group.length > largest.length ? group : largest), []);
 }
 
 function stepsIn({ schedule }: Run, thread: ThreadSchedule): readonly ScheduleStep[] {

@@ -6,6 +6,7 @@ import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type Readings, readingsOfTick } from '../model/schedule/ticks.ts';
 import { delayPast, predictDuration, readsClock, resolutionMs } from './crossings.ts';
 import { type DecidingPair, findDecidingPair, isBefore, lineOf, namedSteps, positionsOf } from './decidingPair.ts';
+import { withUsualChunks } from './joinedChunk.ts';
 import { removeUnneeded } from './removeUnneeded.ts';
 import { byOutcome, haveSameOutcome, type Run } from './run.ts';
 import { widenTick } from './widenTick.ts';
@@ -84,6 +85,7 @@ export class Shrinker {
     );
     await this.#mergeDelays();
     await this.#findThreshold();
+    this.#ignoreOtherChunks();
     await this.#findReadings();
     if (this.samples.length > 0 && !(await this.#addControls())) this.samples.splice(0);
   }
@@ -116,6 +118,19 @@ export class Shrinker {
       this.samples.push(run);
     }
     return false;
+  }
+
+  /** Another process can split its output by chance. The later steps of such a run have other lineages, so it would refute any pair. */
+  #ignoreOtherChunks(): void {
+    const { failing, passing } = byOutcome(this.changed, this.unchanged);
+    if (this.samples.length === 0 || findDecidingPair(failing, passing, this.samples) !== null) return;
+
+    const alike = withUsualChunks(this.samples);
+    const changed = alike.findLast((run) => haveSameOutcome(run, this.changed));
+    const unchanged = alike.findLast((run) => haveSameOutcome(run, this.unchanged));
+    if (changed === undefined || unchanged === undefined) return;
+    [this.changed, this.unchanged] = [changed, unchanged];
+    this.samples.splice(0, this.samples.length, ...alike);
   }
 
   async #findReadings(): Promise<void> {

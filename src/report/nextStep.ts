@@ -4,8 +4,8 @@
 // trace with values leads only to questions.
 
 import { findFailedRequests } from '../analysis/activities/failedRequests.ts';
+import { hasConcurrentCalls } from '../analysis/attribution/concurrentCalls.ts';
 import { packageAt } from '../analysis/beneath/workBeneath.ts';
-import { hasConcurrentCalls } from '../analysis/concurrentCalls.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
 import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';

@@ -53,3 +53,22 @@ it('blames no turn of a loop that only fires at about the time of a deadline', a
   };
   expect(await findOrder(run)).toBeUndefined();
 });
+
+it('names the order although another process has joined its first chunks in some runs', async () => {
+  let count = 0;
+  const run = async ({ delays: { main: delays = {} } }) => {
+    const isJoined = ++count % 4 === 0;
+    const times = Object.entries({ output: 1, exit: 20 }).map(([name, ms]) => [name, ms + (delays[`${name}.1#0`] ?? 0)]);
+    const later = times.map(([name, atMs]) => ({
+      id: `${name}.1#0`,
+      lineage: isJoined && name === 'exit' ? 'other' : name,
+      kind: 'data',
+      atMs,
+      dateMs: atMs,
+    }));
+    const first = { id: 'end.1#0', lineage: 'end', kind: 'data', atMs: 0, dateMs: 0, data: [isJoined ? 20 : 10, 0] };
+    const threads = [{ name: 'main', sites, delays, steps: [first, ...later.sort((a, b) => a.atMs - b.atMs)] }];
+    return { schedule: { seed: 0, threads }, failure: times[1][1] < times[0][1] ? { error: '', signature: '' } : null };
+  };
+  expect(await findOrder(run)).toEqual(['exit', 'output']);
+});

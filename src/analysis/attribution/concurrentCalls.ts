@@ -1,12 +1,12 @@
 // Whether a run had concurrency in the user's code at all.
 
-import { reasonCode } from '../model/codes.ts';
-import type { ThreadIndex } from '../model/trace/indexes.ts';
-import { aggregateOfWait } from '../model/trace/taskHistory.ts';
-import type { Trace } from '../model/trace/trace.ts';
-import type { Nanoseconds } from '../model/units.ts';
-import { isUserTask } from '../model/userCode.ts';
-import { endOfWait } from './attribution/libraryWaits.ts';
+import { reasonCode } from '../../model/codes.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import { endOfWait } from './libraryWaits.ts';
 
 /** Whether two calls of one thread have waited at the same time, and neither of them for another call. O(waits). */
 export function hasConcurrentCalls(trace: Trace): boolean {
