@@ -12,7 +12,8 @@ import { exactNameOf } from '../activities/exactName.ts';
 import { descendsFrom, findAncestor } from '../ancestors.ts';
 import { causeOfActivity } from '../attribution/caused.ts';
 import { ownerAt, testOfCode } from '../attribution/owners.ts';
-import { timeOfEvidence } from '../findings/evidenceTime.ts';
+import { blocksOf } from '../blocks/blocks.ts';
+import { threadOfEvidence, timeOfEvidence } from '../findings/evidenceTime.ts';
 import type { Finding } from '../findings/finding.ts';
 import { capitalizedFunctionName } from '../findings/rule.ts';
 import { findLeft } from '../left/findLeft.ts';
@@ -82,9 +83,13 @@ function failureOfFinding(trace: Trace, finding: Finding): Failure | undefined {
   }
   if (kind === 'wait' && hangRules.has(rule)) return { ...failureOfWait(trace, index), finding };
   const report = evidence.find((row) => row.kind === 'event');
-  if (kind !== 'task' || report === undefined || !errorRules.has(rule)) return undefined;
-  const endNs = trace.tasks.settledNs.at(index) || timeOfEvidence(trace, report)[0];
-  return { ...failureOfCall(trace, index, endNs), message: describeError(location), finding };
+  if (report === undefined || !errorRules.has(rule)) return undefined;
+  // An error without a call of its own is one of the top-level code.
+  const task = kind === 'task' ? index : trace.slices.task[blocksOf(trace)[threadOfEvidence(trace, report)][0]];
+  if (task === undefined) return undefined;
+  const [reportedNs] = timeOfEvidence(trace, report);
+  const endNs = trace.tasks.outcome[task] === outcomeCode.rejected ? trace.tasks.settledNs.at(task) : reportedNs;
+  return { ...failureOfCall(trace, task, endNs), message: describeError(location), finding };
 }
 
 function failureOfActivity(trace: Trace, activity: SpanIndex): Failure {

@@ -1,4 +1,4 @@
-// Finds the lock for which the failing call was still waiting, and the other call that held it.
+// Finds a lock that the failing call had requested in vain, and the call that held it.
 
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -13,10 +13,10 @@ export function findHeldLocks(trace: Trace, failure: Failure): readonly Fact[] {
   return resourcesOf(trace).flatMap((lock) => {
     if (lock.kind !== 'lock') return [];
     const request = lock.uses.find((use) => use.startNs <= atNs && use.endNs > atNs && isOwnUse(trace, failure, use));
-    const holder = request && lock.uses.find((use) => use.endNs <= atNs && use.releasedNs! > atNs && use.task !== request.task);
+    const holder = request && lock.uses.find((use) => use.endNs <= atNs && use.releasedNs! > atNs);
     if (request === undefined || holder === undefined) return [];
     const message = translatableText(
-      '{0} was waiting for {1}, which {2} had held for {3}.',
+      '{0} did not get {1}, which {2} had held for {3}.',
       describeCaller(trace, request, holder),
       nounOf(lock),
       describeCaller(trace, holder, request),

@@ -29,9 +29,10 @@ export function findLeftSettings(trace: Trace, isOwn: (use: Use) => boolean): re
         return factOfUses(trace, describeUndoing(trace, setter, undoing, use), setter, [setter, undoing, use]) ?? [];
       if (isOwn(setter) || !isOfOtherRequest(trace, connection, setter)) return [];
       const message = translatableText(
-        '{0} ran on a connection that still had the setting of {1}.',
+        '{0} ran on a connection on which {1} had set {2}.',
         describeUse(trace, use, setter),
-        describeUse(trace, setter, use),
+        describeCaller(trace, setter, use),
+        settingChangeOf(trace, setter.command!)!.name,
       );
       return factOfUses(trace, message, setter, [setter, use]) ?? [];
     });

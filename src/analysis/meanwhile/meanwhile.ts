@@ -2,13 +2,17 @@
 
 import { taskCode } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { isFailure } from '../rules/allRules.ts';
+import { collectFindings } from '../rules/collectFindings.ts';
 import type { Use } from '../shared/resource.ts';
 import { findClosedStreams } from './closedStreams.ts';
 import { findConcurrentWrites, findConflictingUses } from './conflictingUses.ts';
 import { findCoveringStall } from './coveringStalls.ts';
 import { findEarlyStarts } from './earlyStarts.ts';
+import { findErasedValues } from './erasedValues.ts';
 import type { Fact } from './fact.ts';
 import { type Failure, failuresOf, isOwnUse } from './failures.ts';
 import { findHeldLocks } from './heldLocks.ts';
@@ -29,22 +33,23 @@ const maxFailures = 20;
 /** The most important failure first, without those that have no fact. A run without a failure costs nothing beyond its findings. */
 export const meanwhileOf: (trace: Trace) => readonly Meanwhile[] = oncePerTrace((trace) => {
   const failures = failuresOf(trace).slice(0, maxFailures);
-  const sections = failures.map((failure) => ({ failure: failure.message, facts: nearest(factsOf(trace, failure)) }));
+  const sections = failures.map((failure) => ({ failure: failure.message, facts: nearest(trace, factsOf(trace, failure)) }));
   const found = sections.filter(({ facts }) => facts.length > 0);
 
   const code = trace.header.ended?.code ?? 0;
-  const hasOnlyExitCode = code !== 0 && found.length === 0 && failures.every(({ finding }) => finding === undefined);
-  const facts = hasOnlyExitCode ? nearest(factsOfRun(trace)) : [];
+  const isReported = failures.some(({ finding }) => finding !== undefined) || collectFindings(trace).some(isFailure);
+  const hasOnlyExitCode = code !== 0 && found.length === 0 && !isReported;
+  const facts = hasOnlyExitCode ? nearest(trace, factsOfRun(trace)) : [];
   return facts.length === 0 ? found : [{ failure: translatableText('The program exited with code {0}.', String(code)), facts }];
 });
 
 function factsOf(trace: Trace, failure: Failure): readonly Fact[] {
   const isOwn = (use: Use): boolean => use.startNs <= failure.endNs && isOwnUse(trace, failure, use);
   // Top-level code can check the result of any other process.
-  const isOfWholeRun = trace.tasks.kind[failure.task] === taskCode.root;
+  const isOfWholeRun = trace.tasks.kind[failure.task] === taskCode.root && !failure.isHang;
   return [
     ...findConflictingUses(trace, failure, maxFacts),
-    ...(isOfWholeRun ? findConcurrentWrites(trace, maxFacts) : []),
+    ...(isOfWholeRun ? factsOfRun(trace) : []),
     ...findClosedStreams(trace, failure),
     ...findMissedMessages(trace, isOwn),
     ...findLeftSettings(trace, isOwn),
@@ -55,18 +60,27 @@ function factsOf(trace: Trace, failure: Failure): readonly Fact[] {
 }
 
 function factsOfRun(trace: Trace): readonly Fact[] {
-  return [...findConcurrentWrites(trace, maxFacts), ...findMissedMessages(trace, () => true)];
+  return [...findConcurrentWrites(trace, maxFacts), ...findMissedMessages(trace, () => true), ...findErasedValues(trace)];
 }
 
 /** A repeated use gives the same fact again, and only its last one is kept. */
-function nearest(facts: readonly Fact[]): readonly Fact[] {
+function nearest(trace: Trace, facts: readonly Fact[]): readonly Fact[] {
   const keyOf = ({ message, location, accesses }: Fact): string => {
-    const lines = [location, ...accesses.slice(0, 2).map((access) => access.location)].map((each) => `${each?.file}:${each?.line}`);
+    const lines = [location, ...accesses.slice(0, 2).map((access) => access.location)].map(lineOf);
     return `${message.english} ${[...new Set(lines)].sort()}`;
   };
-  const alike = Map.groupBy(
-    facts.toSorted((a, b) => b.atNs - a.atNs),
-    keyOf,
-  );
-  return Array.from(alike.values(), ([last]) => last).slice(0, maxFacts);
+  const latestFirst = facts.filter((fact) => !isReportedRace(trace, fact)).sort((a, b) => b.atNs - a.atNs);
+  return Array.from(Map.groupBy(latestFirst, keyOf).values(), ([last]) => last).slice(0, maxFacts);
+}
+
+/** Whether a warning or an error about a race already has all its lines. */
+function isReportedRace(trace: Trace, { accesses }: Fact): boolean {
+  return collectFindings(trace).some(({ severity, accesses: reported }) => {
+    if (severity === 'information' || reported === undefined) return false;
+    return accesses.every((access) => reported.some(({ location }) => lineOf(location) === lineOf(access.location)));
+  });
+}
+
+function lineOf(location: SourceLocation | null): string {
+  return `${location?.file}:${location?.line}`;
 }

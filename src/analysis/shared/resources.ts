@@ -21,7 +21,7 @@ export const resourcesOf: (trace: Trace) => readonly Resource[] = oncePerTrace((
   ...connectionResourcesOf(trace),
   ...filesOf(trace).map((file) => resourceOfThing(trace, 'file', file, fileVerbOf)),
   ...recordedThingsOf(trace).flatMap((thing) => (thing.kind === 'stream' ? resourceOfThing(trace, 'stream', thing, streamVerbOf) : [])),
-  ...locksOf(trace).flatMap((lock) => (lock.uses.length > 1 ? resourceOfLock(trace, lock) : [])),
+  ...locksOf(trace).flatMap((lock) => resourceOfLock(trace, lock) ?? []),
 ]);
 
 function resourceOfThing(trace: Trace, kind: 'file' | 'stream', thing: Thing, verbOf: (step: HistoryEntry) => Verb | undefined): Resource {
@@ -43,17 +43,20 @@ function streamVerbOf({ step, source }: HistoryEntry): Verb | undefined {
   return source === 0 ? undefined : streamVerbs[step];
 }
 
-function resourceOfLock(trace: Trace, lock: Lock): Resource {
-  const uses = lock.uses.map(
-    ({ requester, source, requestedNs, grantedNs, releasedNs }): Use => ({
-      verb: 'lock',
-      thread: trace.tasks.thread[requester],
-      task: requester,
-      source,
-      startNs: requestedNs,
-      endNs: grantedNs,
-      releasedNs,
-    }),
-  );
-  return { kind: 'lock', name: nameOfSource(trace, uses[0].source), location: null, uses };
+/** A call such as `pool.query()` has no record of its grant or its release. Undefined if the lock has only such uses. */
+function resourceOfLock(trace: Trace, lock: Lock): Resource | undefined {
+  const uses = lock.uses
+    .filter(({ kind }) => kind !== 'internal')
+    .map(
+      ({ requester, source, requestedNs, grantedNs, releasedNs }): Use => ({
+        verb: 'lock',
+        thread: trace.tasks.thread[requester],
+        task: requester,
+        source,
+        startNs: requestedNs,
+        endNs: grantedNs,
+        releasedNs,
+      }),
+    );
+  return uses.length === 0 ? undefined : { kind: 'lock', name: nameOfSource(trace, uses[0].source), location: null, uses };
 }

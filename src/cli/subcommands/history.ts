@@ -16,10 +16,10 @@ import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 const help = `Usage: trace-concurrency history [TRACE|PID] FILE:LINE|TABLE [--json]
 
 Shows the history of each resource that a line has created or used: timers,
-streams, listeners, files, child processes, locks, generators and the tables of
-databases. Each entry has its time, its call and its line. For a table, it lists
-the commands in their order, with their connections and transactions. In a
-trace with --variables, it also shows the objects of the line.
+streams, listeners, files, child processes, locks, generators, and the tables,
+keys, channels and connections of databases. Each entry has its time, its call
+and its line. A command also has its connection, its transaction and its
+outcome. In a trace with --variables, it also shows the objects of the line.
 
   --json   Print one JSON object
 `;

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
-import { leftAfterRun } from '../../../src/cli/check/leftText.ts';
+import { leftAfterRun, leftSection } from '../../../src/cli/check/leftText.ts';
 import { styleFor } from '../../../src/cli/terminal/style.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { reasonCode } from '../../../src/model/codes.ts';
@@ -62,7 +62,7 @@ it('no correct twin has a warning, and exactly those with an idle consumer have 
   expect(right.filter((title) => waiting.has(title))).toEqual(right.filter((title) => title.endsWith('idle')));
 });
 
-it('a healthy run counts its idle consumers, with their line', async () => {
+it('check counts the idle consumers of a healthy run, with their line, and run leaves them out', async () => {
   const { report } = await check({
     'main.mjs': `const parked = [];
       async function serve() { for (;;) await new Promise((wake) => parked.push(wake)); }
@@ -70,7 +70,8 @@ it('a healthy run counts its idle consumers, with their line', async () => {
       for (const wake of parked.splice(0)) wake();`,
   });
   expect(report).toMatchObject({ left: [], idleWaits: [{ count: 2, place: { line: 2 } }] });
-  expect(leftAfterRun(report, false, '', styleFor(process.stdout)).join(' ')).toMatch(/^2 calls were left waiting.*main.mjs:2/);
+  expect(leftSection(report, styleFor(process.stdout)).join(' ')).toMatch(/2 calls were left waiting.*main.mjs:2/);
+  expect(leftAfterRun(report, false, '', styleFor(process.stdout))).toEqual([]);
 });
 
 it('a wait names its Web Lock, the package that got its callback, and only its own holder', async () => {

@@ -108,10 +108,11 @@ it('names a cycle as the likely cause of the test that has sent its requests, an
 
 it('finds no race between a test and a request that it has sent', async () => expect((await run()).races).toHaveLength(5));
 
-it('gives the cycles without a sign of harm one line in the summary', async () => {
+it('leaves the cycles without a sign of harm out of the summary, and gives no all-clear for them', async () => {
   const stream = new PassThrough();
   reportRun({ trace: (await run()).trace, stillRunning: [], failure: null }, null, false, stream);
   const summary = String(stream.read(stream.readableLength));
-  expect(summary).toContain('Calls overlapped in a database at 1 line, with no sign of harm');
+  expect((await run()).findings.filter(({ isUnproven }) => isUnproven)).toHaveLength(1);
+  expect(summary).not.toContain('no sign of harm');
   expect(summary).not.toContain(`main.mjs:${lineOf('quiet')}`);
 });

@@ -128,6 +128,8 @@ describe('Redis', () => {
     ['delex k ifeq v', 'DELEX $1 IFEQ $2', ['k', 'v']],
     ['zadd k gt 1 nx', 'ZADD $1 GT $2 $3', ['k', 1, 'nx']],
     ['eval hush 2 a b hush', 'EVAL $1 $2', ['a', 'b']],
+    ['publish news hush', 'PUBLISH $1', ['news']],
+    ['subscribe a b', 'SUBSCRIBE $1 $2', ['a', 'b']],
     ['hello 3 auth ann hush', 'HELLO', []],
     ['hush hush', '', []],
   ])('%j has the shape %j', (text, shape, inputs) => {
@@ -143,6 +145,11 @@ describe('Redis', () => {
     ['-ERR hush', [], -1],
   ])('the reply %j has the cells %j and the count %i', (reply, cells, count) => {
     expect(contentsOf(command('get k'), `${reply}\r\n`)).toMatchObject([{ cells: hashes(...cells), count }]);
+  });
+
+  it('has the number of receivers of a publication', () => {
+    const contents = contentsOf(command('publish news a').repeat(2), ':0\r\n:3\r\n');
+    expect(contents.map(({ count }) => count)).toEqual([0, 3]);
   });
 
   it('has one cell for a list, which is unknown if a part is', () => {

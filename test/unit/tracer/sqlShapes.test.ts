@@ -20,11 +20,13 @@ it.each<[Dialect, string, string, unknown[]]>([
   [
     'Postgres',
     "create user ann password 'a;b'; SET a = b; delete from t where a like'x'",
-    'create; SET; delete from t where a like $1',
-    ['x'],
+    'create; SET a = $1; delete from t where a like $2',
+    ['b', 'x'],
   ],
   ['Postgres', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', []],
-  ['Postgres', "SET LOCAL search_path TO 'a', b; SET LOCAL hush = c", 'SET LOCAL search_path TO $1, b; SET', ['a']],
+  ['Postgres', "SET LOCAL search_path TO 'a', b; SET LOCAL c = hush", 'SET LOCAL search_path TO $1, b; SET LOCAL c = $2', ['a', 'hush']],
+  ['Postgres', 'RESET a; SET a TO DEFAULT; SET TIME ZONE hush; RESET b', 'RESET a; SET a TO DEFAULT; SET; RESET b', []],
+  ['MySQL', 'SET GLOBAL a = hush; SET PASSWORD FOR hush = hush; SET a = 0', 'SET; SET; SET a = $1', [0]],
   [
     'Postgres',
     'SET LOCAL app.a.b TO Hush; set role "Hush"; RESET app.a',

@@ -40,8 +40,8 @@ export interface Overlap extends WritePair {
 const maxDepth = 3;
 const maxCauses = 64;
 
-/** Skips the writes of packages, which are their own bookkeeping. O(writes × depth of calls). */
-export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
+/** By default, it skips the writes of packages, which are their own bookkeeping. O(writes × depth of calls). */
+export function* findWritePairs(log: ValueLog, scope: 'user code' | 'all code' = 'user code'): Generator<WritePair, void> {
   const isUsers = userSpotsOf(log);
   const { spot, slice } = log.rows;
   for (let owner = 1; owner < log.recorded.ownerCount; owner++) {
@@ -49,7 +49,7 @@ export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
     if (rows.length < 2 || slice[rows[0]] === slice[rows[rows.length - 1]]) continue;
     const lastByKey = new Map<string, Change>();
     for (const row of rows)
-      for (const own of isUsers[spot[row]] ? writesAt(log, row) : []) {
+      for (const own of scope === 'all code' || isUsers[spot[row]] ? writesAt(log, row) : []) {
         const other = lastByKey.get(own.key);
         lastByKey.set(own.key, own);
         if (other !== undefined && slice[other.row] !== slice[row]) yield { place: { owner, key: own.key }, other, own, end: row };

@@ -38,6 +38,11 @@ export class Readers {
     });
   }
 
+  /** Whether any call may have read the place between the two writes. */
+  isReadBetween({ place, other, end }: Overlap): boolean {
+    return this.#readsOf(place).some((rows) => rows[countBefore(rows.length, (each) => rows[each] <= other.row)] < end);
+  }
+
   /** Whether the starter of the other call may have read the place since that start: itself, or in a call that has ended before its write. */
   hasStarterRead(overlap: Overlap): boolean {
     const log = this.#log;

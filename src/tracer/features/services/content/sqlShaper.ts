@@ -168,8 +168,10 @@ class ShapeBuilder {
 
   /** Only the end of the statement shows that its last word was the whole name. */
   #keepReset(): void {
-    if (this.#part === 'after verb' && this.#verb === 'RESET' && this.#dialect === 'Postgres' && isNameOfSetting(this.#words))
-      this.#keepStart('value');
+    if (this.#part !== 'after verb' || this.#verb !== 'RESET' || this.#dialect !== 'Postgres' || !isNameOfSetting(this.#words)) return;
+    const { isAfterSpace } = this.#tokens;
+    this.#keepStart('value');
+    this.#tokens.isAfterSpace = isAfterSpace;
   }
 
   #keepStart(part: 'shaped' | 'table' | 'setting' | 'value'): void {
