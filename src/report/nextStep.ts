@@ -3,11 +3,11 @@
 // Following the steps always ends. A question or a search is a last step, and each new recording adds a detail that the trace lacks. A
 // trace with values leads only to questions.
 
-import { findFailedRequests } from '../analysis/activities/failedRequests.ts';
 import { hasConcurrentCalls } from '../analysis/attribution/concurrentCalls.ts';
 import { packageAt } from '../analysis/beneath/workBeneath.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
+import { failuresOf } from '../analysis/meanwhile/failures.ts';
 import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';
 import { objectsSeemToExchange } from '../analysis/nodes/exchangeSigns.ts';
 import { findLikelyValues } from '../analysis/nodes/likelyValues.ts';
@@ -56,8 +56,14 @@ function record(detail: Detail, options: readonly string[] = [`--${detail}`]): N
 }
 
 function hasFailure(trace: Trace, findings: readonly Finding[]): boolean {
-  const isFailure = ({ severity, rule }: Finding): boolean => severity === 'error' || (severity === 'warning' && rule === 'never-settled');
-  return hasFailed(trace) || findings.some((each) => !each.isIntended && isFailure(each)) || findFailedRequests(trace).length > 0;
+  const hasError = findings.some(({ severity, isIntended }) => severity === 'error' && !isIntended);
+  return hasFailed(trace) || hasError || hasSymptom(trace, findings);
+}
+
+/** Whether one of the findings says that something has failed or hangs, and not why. */
+function hasSymptom(trace: Trace, findings: readonly Finding[]): boolean {
+  const ids = new Set(findings.map(({ id }) => id));
+  return failuresOf(trace).some(({ finding }) => finding !== undefined && ids.has(finding.id));
 }
 
 function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
@@ -74,6 +80,9 @@ function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
   const diagram = errors.length === 0 ? stepForCluster(trace) : null;
   if (diagram !== null) return diagram;
   if (endsInPackage(trace, evidence.findings)) return record('deep');
+
+  const isExplained = first?.severity === 'error' && !hasSymptom(trace, [first]);
+  if (isExplained) return null;
 
   const hasOnlyExitCode = hasFailed(trace) && evidence.findings.every(({ severity }) => severity === 'information');
   return hasOnlyExitCode && canSearch(trace, evidence) && hasConcurrentCalls(trace) ? { kind: 'explore' } : record('variables');

@@ -65,6 +65,14 @@ it('shows the picture of a problem that the editor selects', async () => {
   await expect.poll(() => allLanes.isVisible()).toBe(true);
 });
 
+it('has one button for the next step of a failed run', async () => {
+  const w = await openRun('unlucky');
+  const buttons = page.locator('[data-page=run] button.outlined');
+  await expect.poll(() => buttons.allInnerTexts()).toEqual(['Try Other Orders']);
+  await buttons.click();
+  await w.answer('may come from another machine');
+});
+
 it('has buttons that run again, compare and export, and saves its notes in the editor', async () => {
   const w = await openRun('words');
   await press('Run Again');

@@ -68,6 +68,7 @@ describe('check', () => {
       criticalPath: expect.any(Array),
       whatIf: expect.any(Array),
       missing: [],
+      next: { command: 'trace-concurrency run --variables app.mjs' },
     });
     expect(report.criticalPath[0]).toEqual({ what: 'started', kind: 'start', name: 'app.mjs', place: null, ns: expect.any(Number) });
     const file = join(folder, 'app.mjs');

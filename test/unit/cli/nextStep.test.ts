@@ -1,15 +1,8 @@
 // The next step fits the evidence of a run.
 
 import { expect, it } from 'vitest';
-import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
-import type { Trace } from '../../../src/model/trace/trace.ts';
-import { chooseNextStep, type Evidence } from '../../../src/report/nextStep.ts';
+import { stepOf } from '../../support/nextSteps.ts';
 import { storedTrace } from '../../support/storedRuleTraces.ts';
-
-function stepOf(trace: Trace, evidence: Partial<Evidence> = {}) {
-  const usual = { findings: collectFindings(trace), hasUnnamedTime: false, hasGrowingMemory: false, canExplore: true };
-  return chooseNextStep(trace, { ...usual, ...evidence });
-}
 
 it('a passing run whose calls overlapped on a file says so in its step, without an all-clear', () => {
   expect(stepOf(storedTrace('overlapping-writes/quiet.ts'))).toEqual({
@@ -28,4 +21,12 @@ it('a stall leads to CPU samples or to nothing, because other recordings check n
   const trace = storedTrace('event-loop-blocked/example.ts');
   expect(stepOf(trace)).toBeNull();
   expect(stepOf(trace, { hasUnnamedTime: true })).toMatchObject({ options: ['--profile'] });
+});
+
+it.each([
+  ['a failed test', 'test-failed/example.ts', ['--variables']],
+  ['an error whose finding names its cause', 'transaction-left-open/example.ts', undefined],
+  ['a request that a passing test has made fail', 'request-failed/passingTest.mjs', undefined],
+])('values are offered only for a failure without a known cause: %s', (_, program, options) => {
+  expect(stepOf(storedTrace(program))).toEqual(options ? expect.objectContaining({ options }) : null);
 });

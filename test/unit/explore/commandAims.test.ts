@@ -153,3 +153,19 @@ it('says what the traces add to a cause that is already printed', () => {
     'The traces show which statements cause the failure. It fails when UPDATE',
   );
 });
+
+it('names two commands of a program that passes only if both of its late writes are reordered', async () => {
+  const usual = ['INSERT new', 'UPDATE new', 'INSERT old', 'UPDATE old'];
+  const run = async ({ delays: { main: delays = {} }, overtaking }) => {
+    const isHeld = (name) => (overtaking?.id === idOf(name) ? overtaking.count > 0 : idOf(name) in delays);
+    const order = [usual.slice(0, 2), usual.slice(2)].flatMap((pair) => (isHeld(pair[0]) ? pair.toReversed() : pair));
+    const { schedule } = runOf(order);
+    const [thread] = schedule.threads;
+    thread.delays = { ...delays, ...(overtaking && { [overtaking.id]: 1 }) };
+    for (const name of usual)
+      Object.assign(thread.origins[idOf(name)].command, { name: name.split(' ')[0], turnsBefore: usual.indexOf(name) });
+    schedule.ended = Number(!isHeld('INSERT new') || !isHeld('INSERT old'));
+    return { ended: schedule.ended, output: '', schedule };
+  };
+  expect(await explore({ run })).toMatchObject({ cause: 'It fails when INSERT reaches the server before UPDATE.' });
+});

@@ -19,6 +19,7 @@ import { describeSpan } from '../../../src/viewmodel/detail/describeSpan.ts';
 import { describeWork } from '../../../src/viewmodel/detail/describeWork.ts';
 import { anySpeed } from '../../support/anySpeed.ts';
 import { startFakeRedis } from '../../support/fakeRedis.ts';
+import { stepOf } from '../../support/nextSteps.ts';
 import { projectWith } from '../../support/ownerPrograms.ts';
 import { programFiles, traceOfRun } from '../../support/storedRuns.ts';
 
@@ -188,11 +189,16 @@ describe('the sender of a command', () => {
 });
 
 describe('a lost update within a package', () => {
-  const racesOf = async (...args: readonly string[]) => {
+  const traceOf = (...args: readonly string[]) => {
     const files = projectWith('count.cjs', 'client', 'counter');
-    const trace = await traceOfRun({ files, args: ['--level=full', 'count.cjs', ...args], thresholds: anySpeed, prepare });
-    return collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
+    return traceOfRun({ files, args: ['--level=full', 'count.cjs', ...args], thresholds: anySpeed, prepare });
   };
+  const racesOf = async (...args: readonly string[]) =>
+    collectFindings(await traceOf(...args)).filter(({ rule }) => rule === 'read-await-write');
+
+  it('leads to a run that includes the package', async () => {
+    expect(stepOf(await traceOf())).toMatchObject({ options: ['--include', 'node_modules/counter'], reason: expect.any(String) });
+  });
 
   it('is information, with the option that checks it', async () => {
     const [race, ...others] = await racesOf();

@@ -18,6 +18,7 @@ import { spanCode } from '../../../src/model/codes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { neverNs } from '../../support/anySpeed.ts';
+import { stepOf } from '../../support/nextSteps.ts';
 import { serviceFolder, specificFindings } from '../../support/serviceCases.ts';
 import { host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 import { traceOfRun } from '../../support/storedRuns.ts';
@@ -85,8 +86,12 @@ describe('the commands of services', () => {
   it('points to explore if two calls have read a table before either wrote to it', async () => {
     const overlapIn = async (name: string) => createCheckReport(await traceOfLoad(name), null).overlap?.message;
     expect(await overlapIn('registersAtOnce')).toMatch(
-      /read the table users\S* \(loads.mjs:22\) before either wrote to it \(loads.mjs:24\).* explore/,
+      /read the table users\S* \(loads.mjs:22\) before either wrote to it \(loads.mjs:24\)/,
     );
+    expect(stepOf(await traceOfLoad('registersAtOnce'))).toMatchObject({
+      kind: 'explore',
+      reason: expect.stringContaining('loads.mjs:24'),
+    });
     expect(await overlapIn('registersInTransactions')).toMatch(/read the table users.* may have used different rows/);
     expect(await overlapIn('registersInTurn')).toBeUndefined();
   });
