@@ -89,6 +89,8 @@ export interface RunStory extends RangeStory {
 /** A failure, and what ran beside it. */
 export interface MeanwhileEntry {
   readonly failure: TranslatableText;
+  /** Of the finding that reports the failure; undefined if none does. */
+  readonly findingId?: string | undefined;
   /** `subject` shows the lanes of the calls; null if the trace has none of them. */
   readonly facts: readonly {
     readonly message: TranslatableText;

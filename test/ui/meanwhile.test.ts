@@ -20,6 +20,11 @@ function storedRunOf(program: string): string {
   return paths.find((path) => loadTrace(path).trace.header.command.at(-1)!.endsWith(program))!;
 }
 
+it('the card of an error has its facts', async () => {
+  const { page } = await fixture.openTrace(storedRunOf('endedStream.mjs'));
+  await expect.poll(() => page.locator('.current-finding').innerText()).toMatch(/Meanwhile\s+Another call closed the stream/);
+});
+
 it('a click on a fact draws the lanes of both calls', async () => {
   const { page, pageErrors } = await fixture.openTrace(storedRunOf('twoWorkers.mjs'));
   const section = page.getByRole('region', { name: 'Meanwhile' });

@@ -12,6 +12,7 @@ import { pageHeading, section } from '../dom/sections.ts';
 import { excerptText } from '../panels/header/status.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import { findingList } from '../panels/run/findingList.ts';
+import { meanwhileSection } from '../panels/run/meanwhileSection.ts';
 import type { StoryActions } from '../panels/run/storyActions.ts';
 import { cssHue } from '../theme/theme.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
@@ -86,6 +87,9 @@ function runSections(
   const lead = t('{0} among {1}', translateCount(count, 'message', 'messages'), translateCount(nodes.length, 'node', 'nodes'));
   const summary = lost === 0 ? lead : t('{0}, {1} not delivered', lead, formatCount(lost));
   const findings = story?.findings.filter(({ rule }) => rule !== 'invariant-violated') ?? [];
+  // A selection leads back to the timeline.
+  const showCalls: StoryActions['showCalls'] = (subject) =>
+    actions.showCalls(subject, () => actions.select({ kind: 'task', index: subject.calls![0].tasks[0] }));
   const others = story && { ...story, findings, findingCount: story.findingCount - (story.findings.length - findings.length) };
   return [
     pageHeading(
@@ -93,6 +97,7 @@ function runSections(
       t('Select an event to see its vector clock, and what each node knew.'),
     ),
     others === null || others.findingCount === 0 ? null : section(t('Findings'), null, ...findingList(others, actions)),
+    meanwhileSection(story?.meanwhile, { ...actions, showCalls }),
   ];
 }
 

@@ -10,6 +10,7 @@ import { followWideAndLow, isWideAndLow } from '../dom/wideAndLow.ts';
 import { keyLabel } from '../input/commands.ts';
 import { findingLines, type LineActions } from '../panels/run/findingLines.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
+import { meanwhileOfFinding } from '../panels/run/meanwhileSection.ts';
 import { findingsPage, timePage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
@@ -138,6 +139,7 @@ function findingCard(state: ViewState, actions: StoryActions, hint: Child): HTML
   return fullFinding(
     finding,
     actions,
+    meanwhileOfFinding(state.story?.meanwhile, finding.id, actions),
     element('p', { class: 'steps' }, length > 1 ? next : null, state.story?.findingCount === 1 ? null : hint),
   );
 }

@@ -38,6 +38,6 @@ export function findClosedStreams(trace: Trace, { task, finding, startNs, endNs 
       { ns: endNs - close.startNs },
     );
     const fact = factOfUses(trace, message, close, [close])!;
-    return [{ ...fact, accesses: [...fact.accesses, { task, atNs: endNs, location, deed: translatableText('throws') }] }];
+    return [{ ...fact, accesses: [...fact.accesses, { task, atNs: endNs, location, deed: translatableText('fails') }] }];
   });
 }

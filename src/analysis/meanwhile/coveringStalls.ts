@@ -14,6 +14,8 @@ import { requestOfCall } from '../attribution/caused.ts';
 import { endingTimer } from '../attribution/libraryWaits.ts';
 import { ownerAt, tasksOfActivity } from '../attribution/owners.ts';
 import { nextInBlock, pointOfThread } from '../blocks/blocks.ts';
+import { errorBehind } from '../errors/errorBehind.ts';
+import { rejectionOf } from '../errors/recordedErrors.ts';
 import { functionName } from '../findings/rule.ts';
 import { spansByThread } from '../spansByThread.ts';
 import { blockingFunction } from '../stalls/blockingFunction.ts';
@@ -66,10 +68,14 @@ function endOf({ waits }: Trace, { endNs }: Failure, wait: WaitIndex): number {
   return Math.min(waits.endNs.at(wait) || endNs, endNs);
 }
 
-/** A wait that got its result, however late, has not failed because of time. */
+/** Whether the wait can have failed because of time. One that got its result, however late, has not. A test can also measure a sleep. */
 function hasRunOut(trace: Trace, failure: Failure, wait: WaitIndex): boolean {
-  const isOpen = !(trace.waits.endNs.at(wait) < failure.endNs);
-  return isOpen || endingTimer(trace, wait) >= 0;
+  const { waits, spans } = trace;
+  if (!(waits.endNs.at(wait) < failure.endNs) && failure.task < 0) return true;
+  if (endingTimer(trace, wait) < 0) return false;
+  if (spans.kind[failure.activity] === spanCode.test) return true;
+  const error = failure.task < 0 ? errorBehind(trace, failure.activity) : rejectionOf(trace, failure.task);
+  return error?.steps.some(({ awaitSource }) => awaitSource === waits.source[wait]) ?? failure.task < 0;
 }
 
 /** The threads that have received a request which the waiting call had sent. */

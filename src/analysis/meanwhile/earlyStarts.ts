@@ -85,7 +85,7 @@ function findEarlyTimer(trace: Trace, { task, endNs }: Failure): Fact | undefine
     atNs: firedNs,
     accesses: [
       { task: creator, atNs: waits.startNs.at(wait), location: waitsAt, deed: translatableText('began to wait') },
-      { task, atNs: endNs, location: setAt, deed: translatableText('throws') },
+      { task, atNs: endNs, location: setAt, deed: translatableText('fails') },
     ],
   };
 }

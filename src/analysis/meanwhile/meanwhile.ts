@@ -22,6 +22,8 @@ import { findMissedMessages } from './missedMessages.ts';
 export interface Meanwhile {
   /** One sentence. */
   readonly failure: TranslatableText;
+  /** Of the finding that reports the failure; undefined if none does. */
+  readonly findingId?: string | undefined;
   /** One to three, the nearest to the failure first. */
   readonly facts: readonly Fact[];
 }
@@ -33,7 +35,11 @@ const maxFailures = 20;
 /** The most important failure first, without those that have no fact. A run without a failure costs nothing beyond its findings. */
 export const meanwhileOf: (trace: Trace) => readonly Meanwhile[] = oncePerTrace((trace) => {
   const failures = failuresOf(trace).slice(0, maxFailures);
-  const sections = failures.map((failure) => ({ failure: failure.message, facts: nearest(trace, factsOf(trace, failure)) }));
+  const sections = failures.map((failure) => ({
+    failure: failure.message,
+    findingId: failure.finding?.id,
+    facts: nearest(trace, factsOf(trace, failure)),
+  }));
   const found = sections.filter(({ facts }) => facts.length > 0);
 
   const code = trace.header.ended?.code ?? 0;

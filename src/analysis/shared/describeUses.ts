@@ -50,9 +50,9 @@ export function activityOfUse(trace: Trace, { command, task, startNs }: Use): Sp
 }
 
 /** `UPDATE stock`, or `a write`. */
-export function deedOf(trace: Trace, { command, verb }: Use): TranslatableText | string {
+export function deedOf(trace: Trace, { command, verb, step }: Use): TranslatableText | string {
   if (command !== undefined) return statementName(trace, command);
-  if (verb === 'close') return translatableText('end() or destroy()');
+  if (verb === 'close') return `${step}()`;
   if (verb === 'lock') return translatableText('a request');
   return verb === 'read' ? translatableText('a read') : translatableText('a write');
 }

@@ -1,5 +1,6 @@
 // A shared resource is what several calls can use, in any process of a run. Its uses say who did what, and never with which value.
 
+import type { ThingStep } from '../../model/kinds/thingKinds.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -32,6 +33,8 @@ export interface Use {
   /** The response to a command, or the grant of a lock. Infinite if that has not happened, and equal to the start for other uses. */
   readonly endNs: Nanoseconds;
   readonly command?: Command;
+  /** Only for a file or a stream. */
+  readonly step?: ThingStep;
   /** Only for a lock. Infinite if it was not released. */
   readonly releasedNs?: Nanoseconds;
 }

@@ -28,7 +28,9 @@ function resourceOfThing(trace: Trace, kind: 'file' | 'stream', thing: Thing, ve
   const uses = thing.steps.flatMap((step): readonly Use[] => {
     const { task, source, timeNs } = step;
     const verb = task < 0 ? undefined : verbOf(step);
-    return verb === undefined ? [] : [{ verb, thread: trace.tasks.thread[task], task, source, startNs: timeNs, endNs: timeNs }];
+    return verb === undefined
+      ? []
+      : [{ verb, thread: trace.tasks.thread[task], task, source, startNs: timeNs, endNs: timeNs, step: step.step }];
   });
   return { kind, name: thing.name, location: kind === 'stream' ? thing.location : null, uses };
 }

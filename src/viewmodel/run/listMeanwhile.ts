@@ -8,8 +8,9 @@ import type { MeanwhileEntry } from '../../protocol/runStory.ts';
 import { notesOfAccesses } from '../own/subjectOfFinding.ts';
 
 export function listMeanwhile(trace: Trace): readonly MeanwhileEntry[] {
-  return meanwhileOf(trace).map(({ failure, facts }) => ({
+  return meanwhileOf(trace).map(({ failure, findingId, facts }) => ({
     failure,
+    findingId,
     facts: facts.map((fact) => ({ message: fact.message, location: fact.location, subject: subjectOf(fact) })),
   }));
 }

@@ -115,7 +115,7 @@ describe('a failure shows', () => {
   it('the call that has ended a stream before its writer threw', async () => {
     expect(await factsOf('endedStream.mjs')).toEqual({
       'The error from endedStream.mjs:8 was not handled.': [
-        '19: Another call closed the stream from endedStream.mjs:5, which send uses at endedStream.mjs:9: end() or destroy() by converse at endedStream.mjs:19, T before the error.',
+        '19: Another call closed the stream from endedStream.mjs:5, which send uses at endedStream.mjs:9: end() by converse at endedStream.mjs:19, T before the error.',
       ],
     });
   });

@@ -40,7 +40,7 @@ export function findingList({ findings, findingCount }: FindingList, actions: St
 }
 
 /** The finding with all its source locations. */
-export function fullFinding(finding: NumberedFinding, actions: StoryActions, footer: Child): HTMLElement {
+export function fullFinding(finding: NumberedFinding, actions: StoryActions, ...footer: readonly Child[]): HTMLElement {
   const { cycle = [] } = finding;
   const others = finding.related.filter(({ location }) => !isInCycle(cycle.slice(0, maxParties), location));
   const related = others
@@ -57,7 +57,7 @@ export function fullFinding(finding: NumberedFinding, actions: StoryActions, foo
     cycleDiagram(cycle, actions),
     ...related,
     omitted(others.length - maxRelated),
-    footer,
+    ...footer,
   );
   return element('div', { class: 'finding' }, badge(finding), body);
 }

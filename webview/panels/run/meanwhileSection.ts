@@ -14,8 +14,8 @@ import type { StoryActions } from './storyActions.ts';
 /** More would push the rest of the page out of sight. */
 const maxUnfolded = 2;
 
-export function meanwhileSection({ meanwhile = [] }: RunStory, actions: StoryActions): Child {
-  if (meanwhile.length === 0) return null;
+export function meanwhileSection(meanwhile: RunStory['meanwhile'], actions: StoryActions): Child {
+  if (meanwhile === undefined) return null;
   const items = meanwhile.map((entry, at) => failureItem(entry, `meanwhile ${at}`, actions));
   const list = (part: readonly HTMLElement[]): HTMLElement => element('ul', { class: 'meanwhile' }, ...part);
   const rest = items.slice(maxUnfolded);
@@ -27,12 +27,27 @@ export function meanwhileSection({ meanwhile = [] }: RunStory, actions: StoryAct
   );
 }
 
-function failureItem({ failure, facts }: MeanwhileEntry, key: string, { showCalls, reveal }: StoryActions): HTMLElement {
-  const paragraphs = facts.map(({ message, location, subject }, at) => {
+/** The facts of one finding, for its card. */
+export function meanwhileOfFinding(meanwhile: RunStory['meanwhile'], id: string, actions: StoryActions): Child {
+  const entry = meanwhile?.find(({ findingId }) => findingId === id);
+  if (entry === undefined) return null;
+  return element(
+    'div',
+    { class: 'meanwhile-of-finding' },
+    element('strong', {}, t('Meanwhile')),
+    ...factParagraphs(entry, 'meanwhile', actions),
+  );
+}
+
+function failureItem(entry: MeanwhileEntry, key: string, actions: StoryActions): HTMLElement {
+  return element('li', {}, element('p', { class: 'dim' }, translateText(entry.failure)), ...factParagraphs(entry, key, actions));
+}
+
+function factParagraphs({ facts }: MeanwhileEntry, key: string, { showCalls, reveal }: StoryActions): HTMLElement[] {
+  return facts.map(({ message, location, subject }, at) => {
     const text = withDurations(translateText(message), 'b');
     const attributes = { class: 'link text', 'data-key': `${key} ${at}`, title: t('Show the lanes of these calls') };
     const sentence = subject === null ? element('span', {}, ...text) : button(attributes, () => showCalls(subject), ...text);
     return element('p', {}, sentence, ' ', location && sourceLink(location, reveal, shortLocation(location)));
   });
-  return element('li', {}, element('p', { class: 'dim' }, translateText(failure)), ...paragraphs);
 }

@@ -46,7 +46,7 @@ export function findingsPage(
     ),
     sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
-    meanwhileSection(story, actions),
+    meanwhileSection(story.meanwhile, actions),
     isWorkloadFirst || workload === null ? null : element('p', { class: 'dim' }, workload),
     story.hasValues ? wrongResult : null,
     earlierStartsSection(story, actions),

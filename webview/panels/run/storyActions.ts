@@ -18,8 +18,8 @@ export interface StoryActions extends LeftActions {
   readonly recordValues?: ((options: string) => void) | undefined;
   /** Selects a row of its evidence, by default the first. For a race, a deadlock or a failure, the lanes become those of its calls. */
   showFinding(finding: NumberedFinding, position?: number): void;
-  /** Replaces the lanes with those of some calls. */
-  showCalls(subject: RowSubject): void;
+  /** Replaces the lanes with those of some calls, and then calls `onShown`. */
+  showCalls(subject: RowSubject, onShown?: () => void): void;
   /** Emphasizes the steps of an action on the critical path; null for none. */
   highlight(action: string | null): void;
 }
@@ -49,7 +49,7 @@ export function createStoryActions({ store, links, source, host, rowControl, sto
       if (subject === undefined) return select();
       storedStory.withRows(() => void rowControl.setSubject(subject).then(select, onError));
     },
-    showCalls: (subject) => storedStory.withRows(() => void rowControl.setSubject(subject).catch(onError)),
+    showCalls: (subject, onShown) => storedStory.withRows(() => void rowControl.setSubject(subject).then(onShown, onError)),
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };
 }
