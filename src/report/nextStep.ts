@@ -6,11 +6,14 @@
 import { hasConcurrentCalls } from '../analysis/attribution/concurrentCalls.ts';
 import { packageAt } from '../analysis/beneath/workBeneath.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
+import { historiesAtLine } from '../analysis/left/describeHistory.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
 import { failuresOf } from '../analysis/meanwhile/failures.ts';
+import { findLeftSettings } from '../analysis/meanwhile/leftSettings.ts';
 import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';
 import { objectsSeemToExchange } from '../analysis/nodes/exchangeSigns.ts';
 import { findLikelyValues } from '../analysis/nodes/likelyValues.ts';
+import { isSameLine } from '../analysis/races/raceFindings.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { hasCpuSamples } from '../analysis/time/cpuSamples.ts';
 import { valueLogOf } from '../analysis/values/valueLog.ts';
@@ -75,7 +78,8 @@ function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
   if (facts.some(({ kind }) => kind === 'stall')) return hasUnnamedStall(trace, evidence) ? record('profile') : null;
 
   const met = facts[0]?.location ?? placeOfRace(evidence.findings);
-  if (met !== null) return stepForMeeting(trace, evidence, met);
+  if (met !== null) return isLeftSetting(trace, met) ? { kind: 'history', location: met } : stepForMeeting(trace, evidence, met);
+
   const errors = evidence.findings.filter(({ severity }) => severity === 'error');
   const diagram = errors.length === 0 ? stepForCluster(trace) : null;
   if (diagram !== null) return diagram;
@@ -94,13 +98,21 @@ function hasUnnamedStall(trace: Trace, { findings, hasUnnamedTime }: Evidence): 
   return !hasCpuSamples(trace) && (hasUnnamedTime || stalls.some(isUnnamed));
 }
 
+/** A search sees callbacks and their order, but not which connection has a setting. */
+function isLeftSetting(trace: Trace, location: SourceLocation): boolean {
+  return findLeftSettings(trace, () => true).some((fact) => isSameLine(location, fact.location));
+}
+
 function placeOfRace(findings: readonly Finding[]): SourceLocation | null {
   return findings.find((each) => ruleOf(each).isAboutOrder && !each.isIntended)?.location ?? null;
 }
 
 /** For concurrent calls that have used the same data at a line. */
 function stepForMeeting(trace: Trace, evidence: Evidence, location: SourceLocation): NextStep {
-  return canSearch(trace, evidence) ? { kind: 'explore' } : { kind: 'history', location };
+  if (canSearch(trace, evidence)) return { kind: 'explore' };
+  // A variable has a history only in a trace with values.
+  const hasHistory = historiesAtLine(trace, (each) => isSameLine(each, location)).count > 0;
+  return hasHistory ? { kind: 'history', location } : record('variables');
 }
 
 /** A search needs a program that ends by itself. */

@@ -84,9 +84,11 @@ function furtherSearch(report: ExplorationReport): Paragraph {
 }
 
 function afterDelays(report: DelaysReport): Paragraph {
-  if (report.fitsAllOrders) return [{ text: 'This program is small. To try every order, add --all.' }];
-  const failsInAnyOrder = report.kind === 'alwaysFails' && !report.passesUnscheduled && !report.hasDeadlock && !report.isCanceled;
-  return failsInAnyOrder ? [{ text: adviceForWrongResult(false) }] : [];
+  const failsAnyway = report.kind === 'alwaysFails' && !report.passesUnscheduled && !report.hasDeadlock && !report.isCanceled;
+  return [
+    ...(report.fitsAllOrders ? [{ text: 'This program is small. To try every order, add --all.' }] : []),
+    ...(failsAnyway ? [{ text: adviceForWrongResult(false) }] : []),
+  ];
 }
 
 function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, report: ExplorationReport): Paragraph {

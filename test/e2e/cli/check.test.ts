@@ -59,6 +59,7 @@ describe('check', () => {
       failedRequests: [],
       left: [expect.objectContaining({ kind: 'wait', message: 'lock still waits. Nothing can settle its promise any more.' })],
       leftNotes: [],
+      meanwhile: [],
       version: 1,
       verdict: 'failed',
       extent: 'checked',
