@@ -3,6 +3,7 @@
 import { timeOfEvidence } from '../analysis/findings/evidenceTime.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
+import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';
 import { askWhy } from '../analysis/origins/askWhy.ts';
 import { isOutput } from '../analysis/origins/findRows.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
@@ -20,7 +21,14 @@ const maxQuoted = 40;
 /** A run without a finding gets one too, because whoever records values has seen a wrong one. */
 export function askAboutValues(log: ValueLog, [first]: readonly Finding[], hasGrowingMemory: boolean): NextStep | null {
   if (hasGrowingMemory) return askAboutProblem(log, first ?? findLeft(log.trace)[0], 1);
-  return askAboutHang(log, first) ?? askAboutProblem(log, first, 1) ?? askAboutOutput(log) ?? askAboutProblem(log, first, 0);
+  const fact = meanwhileOf(log.trace)[0]?.facts[0];
+  return (
+    askAboutHang(log, first) ??
+    askAboutProblem(log, first, 1) ??
+    askAboutProblem(log, fact && { location: fact.location, related: [] }, 1) ??
+    askAboutOutput(log) ??
+    askAboutProblem(log, first, 0)
+  );
 }
 
 /** The last test of a package that has had a new result is often where it has left its usual path. */

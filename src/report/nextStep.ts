@@ -4,7 +4,7 @@
 // trace with values leads only to questions.
 
 import { hasConcurrentCalls } from '../analysis/attribution/concurrentCalls.ts';
-import { packageAt } from '../analysis/beneath/workBeneath.ts';
+import { packageAt, packageOfWait } from '../analysis/beneath/workBeneath.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { historiesAtLine } from '../analysis/left/describeHistory.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
@@ -89,7 +89,15 @@ function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
   if (isExplained) return null;
 
   const hasOnlyExitCode = hasFailed(trace) && evidence.findings.every(({ severity }) => severity === 'information');
-  return hasOnlyExitCode && canSearch(trace, evidence) && hasConcurrentCalls(trace) ? { kind: 'explore' } : record('variables');
+  if (!hasOnlyExitCode || !hasConcurrentCalls(trace)) return record('variables');
+  // The calls have shared nothing that this trace shows. What they share inside of a package, only `--deep` records.
+  if (awaitsPackage(trace)) return record('deep');
+  return canSearch(trace, evidence) ? { kind: 'explore' } : record('variables');
+}
+
+function awaitsPackage(trace: Trace): boolean {
+  for (let wait = 0; wait < trace.waits.count; wait++) if (packageOfWait(trace, wait) !== '') return true;
+  return false;
 }
 
 function hasUnnamedStall(trace: Trace, { findings, hasUnnamedTime }: Evidence): boolean {

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { writeProject } from '../projects/project.ts';
-import { recordSource } from '../support/record.ts';
+import { record, recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
 /** More than any chain of recordings. */
@@ -60,6 +60,28 @@ it('the steps of a cluster keep what the earlier ones have added, and end', asyn
   expect(steps[0]).toBe('run --instances auto app.mjs');
   expect(new Set(steps).size).toBe(steps.length);
   expect(steps.length).toBeLessThan(maxSteps);
+});
+
+it('a wrong result of concurrent calls into a package leads to the write in that package', async () => {
+  const cwd = writeProject({
+    'node_modules/log/index.js': `let buffer = '';
+      exports.push = async (text) => { buffer += text; };
+      exports.flush = async () => { const sent = buffer; await new Promise((wake) => setImmediate(wake));
+        buffer = ''; return sent; };
+      exports.rest = () => buffer;`,
+    'app.mjs': `import log from 'log';
+      async function flush() { await log.flush(); }
+      async function push() { await null; await log.push('b'); }
+      await log.push('a');
+      await Promise.all([flush(), push()]);
+      if (log.rest() !== 'b') process.exitCode = 1;`,
+  });
+  const stepAfter = async (...options: readonly string[]) => {
+    const { trace } = await record([...options, 'app.mjs'], { node: process.execPath, cwd });
+    return JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout).next.command;
+  };
+  expect(await stepAfter()).toBe('trace-concurrency run --deep app.mjs');
+  expect(await stepAfter('--deep')).toMatch(/^trace-concurrency why .*log\/index.js:4/);
 });
 
 it('the tool for agents ends with the same step', async () => {
