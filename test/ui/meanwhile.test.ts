@@ -22,6 +22,10 @@ function storedRunOf(program: string): string {
 
 it('the card of an error has its facts', async () => {
   const { page } = await fixture.openTrace(storedRunOf('endedStream.mjs'));
+  await page
+    .getByRole('region', { name: 'Findings' })
+    .getByRole('button', { name: /not ready/ })
+    .click();
   await expect.poll(() => page.locator('.current-finding').innerText()).toMatch(/Meanwhile\s+Another call closed the stream/);
 });
 

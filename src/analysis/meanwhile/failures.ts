@@ -1,6 +1,7 @@
 // Lists the failures of a run, each with the work that belongs to it.
 
 import { activityCode, functionCodes, outcomeCode, ownerCodes, spanCode, taskCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -9,7 +10,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
 import { exactNameOf } from '../activities/exactName.ts';
-import { descendsFrom, findAncestor } from '../ancestors.ts';
+import { findAncestor } from '../ancestors.ts';
 import { causeOfActivity } from '../attribution/caused.ts';
 import { ownerAt, testOfCode } from '../attribution/owners.ts';
 import { blocksOf } from '../blocks/blocks.ts';
@@ -48,6 +49,7 @@ const errorRules: ReadonlySet<string> = new Set(['uncaught-exception', 'unhandle
 const hangRules: ReadonlySet<string> = new Set(['never-settled', 'exited-early']);
 /** Of the activities between a use and the one that has led to it. A damaged trace could have a cycle. */
 const maxFlowDepth = 16;
+const ownTasks = new WeakMap<Failure, Uint8Array>();
 
 /** The most important first, with one example for each finding. The rules know which failures a test has provoked. */
 export function failuresOf(trace: Trace): readonly Failure[] {
@@ -66,12 +68,26 @@ export function hasExplainedHang(trace: Trace): boolean {
 
 /** Whether a use was made by the failing call or activity, or by one that it has caused. */
 export function isOwnUse(trace: Trace, failure: Failure, use: Use): boolean {
-  if (use.thread === failure.thread && descendsFrom(trace, use.task, failure.outermost)) return true;
+  if (isOwnTask(trace, failure, use.task)) return true;
   if (failure.activity < 0) return false;
   let activity = activityOfUse(trace, use);
   for (let depth = 0; activity >= 0 && depth < maxFlowDepth; depth++, activity = causeOfActivity(trace, activity))
     if (activity === failure.activity) return true;
   return use.thread === failure.thread && testOfCode(trace, use.task, use.startNs) === failure.activity;
+}
+
+function isOwnTask({ tasks }: Trace, failure: Failure, task: TaskIndex): boolean {
+  const { outermost, isHang } = failure;
+  if (outermost < 0) return false;
+  // Top-level code that only waits has no part in what its earlier calls do.
+  if (isHang && tasks.kind[outermost] === taskCode.root) return task === outermost;
+  const isOwn = entryOf(ownTasks, failure, () => {
+    const marks = new Uint8Array(tasks.count);
+    // A task has a higher index than its parent.
+    for (let at = outermost; at < tasks.count; at++) marks[at] = at === outermost ? 1 : (marks[tasks.parent[at]] ?? 0);
+    return marks;
+  });
+  return isOwn[task] === 1;
 }
 
 function failureOfFinding(trace: Trace, finding: Finding): Failure | undefined {

@@ -15,7 +15,8 @@ import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { orderOfPoints } from '../causes/findConnection.ts';
 import { conflictOfCommands, seeSameRows } from '../databases/conflicts.ts';
 import { callersOf } from '../databases/races/callers.ts';
-import { accessesByCommand } from '../databases/rowAccesses.ts';
+import { columnsReadBy } from '../databases/races/changes.ts';
+import { accessesByCommand, canInsert, type RowAccess } from '../databases/rowAccesses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { activityOfUse } from './describeUses.ts';
 import type { Resource, Use } from './resource.ts';
@@ -47,7 +48,15 @@ function isInConflict(trace: Trace, use: Use, change: Use): boolean {
   if (use.command === undefined || change.command === undefined) return true;
   if (hasFailed(trace, change.command) || (use.verb === 'read' && change.verb === 'lock')) return false;
   const conflict = conflictOfCommands(trace, use.command, change.command);
+  if (conflict === 'same row' && use.verb === 'read') return setsWhatIsRead(trace, use.command, change.command);
   return conflict === 'same row' || (conflict === 'perhaps' && haveReturnedSameRow(trace, use.command, change.command));
+}
+
+/** An update of other columns does not change the result of a read. An insert, an upsert or a delete can. */
+function setsWhatIsRead(trace: Trace, read: Command, write: Command): boolean {
+  const [reads, writes] = [read, write].map((command) => accessesByCommand(trace).get(command)!);
+  const isPlainUpdate = (access: RowAccess): boolean => access.statement.verb === 'update' && !canInsert(access);
+  return writes.some((update) => !isPlainUpdate(update) || reads.some((each) => columnsReadBy(each, update).length > 0));
 }
 
 /** Conditions with a range can't be compared by hashes, but two results that agree in all columns of a row can. */

@@ -27,8 +27,8 @@ export function checkRun(
       findings: reportFindings(trace),
       missing: [...missingTexts(trace), ...describeCutSearches(trace), ...describeUnseenMessages(trace)],
       failedRequests: findFailedRequests(trace),
-      meanwhile: reportMeanwhile(trace),
       extent: extentOf(trace),
+      meanwhile: reportMeanwhile(trace),
     };
   });
   const trace = load(parts.at(-1)!);

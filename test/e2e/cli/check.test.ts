@@ -57,6 +57,7 @@ describe('check', () => {
     expect(code).toBe(1);
     expect(report).toEqual({
       failedRequests: [],
+      meanwhile: [],
       left: [expect.objectContaining({ kind: 'wait', message: 'lock still waits. Nothing can settle its promise any more.' })],
       leftNotes: [],
       version: 1,
