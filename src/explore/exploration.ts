@@ -5,17 +5,16 @@ import type { DecidingEvent, ExplorationProgress, FailureExplanation } from '../
 import type { ScheduledRun } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { type CommandAim, planOfAim } from './commands/aimCommands.ts';
-import { CommandAims } from './commands/commandAims.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
 import { findDelayedCommands } from './commands/delayedCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
-import { aimTicks, withNewSecond } from './newSecond.ts';
+import { withNewSecond } from './newSecond.ts';
 import { outcomeOfRun } from './outcomeOfRun.ts';
 import { Outcomes } from './outcomes.ts';
+import { Planner } from './planner.ts';
 import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner } from './run.ts';
-import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
-import { planSlowLines } from './slowLines.ts';
-import { aimDelays, planFor } from './strategies.ts';
+import { delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
+import { aimDelays } from './strategies.ts';
 
 export interface SearchOptions {
   /** The seed of the baseline run. The others follow it. */
@@ -48,10 +47,6 @@ interface ChangedRun {
   readonly commandAim: CommandAim | undefined;
 }
 
-/** A command that fails in this many runs, and with each of its lines slow, is not flaky. */
-const maxRunsWithoutPass = 24;
-/** The slow lines come after this many runs have failed. The result of a single delay is easier to explain. */
-const runsBeforeSlowLines = 6;
 /** Variables are recorded after this many runs have passed, if as many are left. That costs more than an early failure should. */
 const runsBeforeVariables = 6;
 /** After this many failures that their delays don't repeat, the search for one that they do ends. */
@@ -84,11 +79,7 @@ export class Exploration {
   readonly #options: SearchOptions;
   readonly #orders = new Set<number>();
   #runsAlone = false;
-  #aims: Delay[] = [];
-  #commandAims: CommandAims | undefined;
-  #slowLines: Plan[] = [];
-  #maxRunsWithoutPass = maxRunsWithoutPass;
-  #seedCount = 0;
+  #planner: Planner | undefined;
   #unshrinkable = 0;
   #hasFailed = false;
 
@@ -116,10 +107,7 @@ export class Exploration {
 
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
-    this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
-    this.#commandAims = new CommandAims(this.baseline!);
-    if (!this.hasPassed) this.#slowLines = planSlowLines(this.baseline!.schedule);
-    this.#maxRunsWithoutPass += this.#slowLines.length;
+    this.#planner = new Planner(this.baseline!, this.#options.seed);
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found === undefined) continue;
@@ -155,7 +143,7 @@ export class Exploration {
   #mayContinue(started: number): boolean {
     const maxRuns = Math.min(
       this.#options.maxRuns ?? Number.POSITIVE_INFINITY,
-      this.hasPassed ? Number.POSITIVE_INFINITY : this.#maxRunsWithoutPass,
+      this.hasPassed ? Number.POSITIVE_INFINITY : this.#planner!.maxRunsWithoutPass,
     );
     return started < maxRuns && this.#unshrinkable < maxUnshrinkable && !this.#options.isTimeUp();
   }
@@ -167,12 +155,12 @@ export class Exploration {
     let started = this.runs;
     const work = async (job: number): Promise<void> => {
       while (job < this.#jobs && changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const { seed, plan, commandAim } = this.#planRun(started++, baseline);
+        const { seed, plan, commandAim } = this.#planner!.next(started++, baseline);
         const run = this.#count(await this.#run(plan, { usesSourceMaps: false }));
-        if (commandAim) this.#commandAims!.noteRun(commandAim, run);
+        if (commandAim) this.#planner!.commandAims.noteRun(commandAim, run);
         if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
         if (this.runs === runsBeforeVariables) await this.#aimAtVariables(baseline);
-        if (changed.length === 0 && this.#mayContinue(started)) await this.#commandAims!.sortByRows(this.#runner);
+        if (changed.length === 0 && this.#mayContinue(started)) await this.#planner!.commandAims.sortByRows(this.#runner);
       }
     };
     await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
@@ -180,19 +168,10 @@ export class Exploration {
     return changed.sort((a, b) => a.seed - b.seed)[0];
   }
 
-  #planRun(started: number, baseline: Run): Omit<ChangedRun, 'run'> & { readonly plan: Plan } {
-    const slowLine = started >= runsBeforeSlowLines ? this.#slowLines.shift() : undefined;
-    const commandAim = slowLine ? undefined : this.#commandAims!.next();
-    const aim = started % 2 === 1 && !slowLine && !commandAim ? this.#aims.shift() : undefined;
-    const seed = this.#options.seed + (slowLine || aim || commandAim ? 0 : ++this.#seedCount);
-    const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
-    return { seed, commandAim, plan: slowLine ?? aimed ?? planFor(seed, baseline.schedule) };
-  }
-
   async #aimAtVariables(baseline: Run): Promise<void> {
     if (this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) return;
     const recorded = await this.#runner.findVariables?.(baseline);
-    if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
+    if (recorded) this.#planner!.aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
   }
 
   /** Returns whether the order of two commands explains the failure. Aimed runs repeat a failure that its own aim does not explain. */
@@ -203,7 +182,7 @@ export class Exploration {
     if (commandAim !== undefined && (await explains(commandAim, found))) return true;
     if (commandAim === undefined && found.failure === null && (await this.#keepCommands(await findDelayedCommands(found, run))))
       return true;
-    const suspects = await this.#commandAims!.suspectsFor(found, this.#runner);
+    const suspects = await this.#planner!.commandAims.suspectsFor(found, this.#runner);
     for (const aim of new Set(commandAim === undefined ? suspects : [commandAim, ...suspects])) {
       const repeated = await run(planOfAim(this.#options.seed, aim));
       if (haveSameOutcome(repeated, found) && (await explains(aim, repeated))) return true;

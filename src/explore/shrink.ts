@@ -188,8 +188,8 @@ export class Shrinker {
 }
 
 /**
- * For a pair whose usual order the control run could not restore. A timer or an immediate counts only if that run has kept the outcome too, and if its
- * line fired once: any delay moves a step past some turn of a loop.
+ * For a pair whose usual order the control run could not restore. A timer or an immediate counts only if that run has kept the
+ * outcome too, and if its line fired once: any delay moves a step past some turn of a loop.
  */
 function standsWithoutControl(pair: DecidingPair, hasKeptOutcome: boolean): boolean {
   const firesOnce = ([thread, timer]: TimerStep): boolean =>

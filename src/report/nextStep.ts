@@ -50,8 +50,10 @@ export function chooseNextStep(trace: Trace, evidence: Evidence): NextStep | nul
   // Only `--deep` says what has allocated a growing heap.
   if (evidence.hasGrowingMemory) return record('deep');
   if (hasFailure(trace, evidence.findings)) return stepForFailure(trace, evidence);
+  const overlap = stepForOverlap(trace, evidence);
+  if (overlap !== null) return overlap;
   if (evidence.hasUnnamedTime) return record('profile');
-  return stepForOverlap(trace, evidence) ?? stepForCluster(trace) ?? stepForWarning(trace, evidence.findings);
+  return stepForCluster(trace) ?? stepForWarning(trace, evidence.findings);
 }
 
 function record(detail: Detail, options: readonly string[] = [`--${detail}`]): NextStep {
@@ -86,8 +88,10 @@ function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
   if (endsInPackage(trace, evidence.findings)) return record('deep');
 
   const isExplained = first?.severity === 'error' && !hasSymptom(trace, [first]);
-  if (isExplained) return null;
+  return isExplained ? null : stepForUnknownCause(trace, evidence);
+}
 
+function stepForUnknownCause(trace: Trace, evidence: Evidence): NextStep {
   const hasOnlyExitCode = hasFailed(trace) && evidence.findings.every(({ severity }) => severity === 'information');
   if (!hasOnlyExitCode || !hasConcurrentCalls(trace)) return record('variables');
   // The calls have shared nothing that this trace shows. What they share inside of a package, only `--deep` records.
@@ -133,7 +137,7 @@ function canSearch({ header }: Trace, { canExplore }: Evidence): boolean {
 function stepForOverlap(trace: Trace, evidence: Evidence): NextStep | null {
   const races = evidence.findings.filter((each) => ruleOf(each).isAboutOrder && !each.isIntended);
   const proven = placeOfRace(races.filter(({ isUnproven }) => !isUnproven));
-  if (proven !== null) return endsInPackage(trace, evidence.findings) ? null : stepForMeeting(trace, evidence, proven);
+  if (proven !== null) return stepForMeeting(trace, evidence, proven);
 
   const location = placeOfRace(races) ?? findOverlap(trace)?.place ?? null;
   if (location === null) return null;

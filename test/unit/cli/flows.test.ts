@@ -104,9 +104,7 @@ describe('a flow', () => {
   });
 
   it('is named by the report of a run, which counts a retried job once', () => {
-    expect(flowLines(orders, style)[0]).toContain(
-      'is POST /orders, which responded after 1.00 ms. This flow took 400 ms, of which 270 ms',
-    );
+    expect(flowLines(orders, style)[0]).toContain('is POST /orders, which responded after 1.00 ms. This flow took 400 ms, of which 270 ms');
     expect(countRequests(orders)).toBe('2 requests, 3 jobs');
   });
 
