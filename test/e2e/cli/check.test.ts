@@ -60,7 +60,6 @@ describe('check', () => {
       meanwhile: [],
       left: [expect.objectContaining({ kind: 'wait', message: 'lock still waits. Nothing can settle its promise any more.' })],
       leftNotes: [],
-      meanwhile: [],
       version: 1,
       verdict: 'failed',
       extent: 'checked',

@@ -11,6 +11,7 @@ import { checkMarkdown } from '../../../src/cli/check/markdown.ts';
 import { reportRun } from '../../../src/cli/summary/runReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { neverNs } from '../../support/anySpeed.ts';
+import { stepOf } from '../../support/nextSteps.ts';
 import { serviceFolder } from '../../support/serviceCases.ts';
 import { host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 import { programFiles, storedRun } from '../../support/storedRuns.ts';
@@ -90,6 +91,10 @@ describe('a failure shows', () => {
         '9: SELECT pg_class by handle in GET /list at tenants.mjs:11 ran on a connection on which handle in GET /enter at tenants.mjs:9 had set app.tenant.',
       ],
     });
+  });
+
+  it('a setting, whose next step is the history of its line', async () => {
+    expect(stepOf(await traceOf('tenants.mjs'))).toMatchObject({ kind: 'history', location: { line: 9 } });
   });
 
   it('a message that was published before its subscription', async () => {
