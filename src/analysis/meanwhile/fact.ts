@@ -14,7 +14,7 @@ import type { Use } from '../shared/resource.ts';
  * - `stall`: a stall or a pause covered its wait.
  * - `start`: a timer or a message started it while other work of its flow was open.
  */
-export type FactKind = 'shared' | 'stall' | 'start';
+type FactKind = 'shared' | 'stall' | 'start';
 
 export interface Fact {
   readonly kind: FactKind;
