@@ -8,7 +8,7 @@ import { packageAt, packageOfWait } from '../analysis/beneath/workBeneath.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { historiesAtLine } from '../analysis/left/describeHistory.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
-import { failuresOf } from '../analysis/meanwhile/failures.ts';
+import { failuresOf, isOwnUse } from '../analysis/meanwhile/failures.ts';
 import { findLeftSettings } from '../analysis/meanwhile/leftSettings.ts';
 import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';
 import { objectsSeemToExchange } from '../analysis/nodes/exchangeSigns.ts';
@@ -112,7 +112,11 @@ function hasUnnamedStall(trace: Trace, { findings, hasUnnamedTime }: Evidence): 
 
 /** A search sees callbacks and their order, but not which connection has a setting. */
 function isLeftSetting(trace: Trace, location: SourceLocation): boolean {
-  return findLeftSettings(trace, () => true).some((fact) => isSameLine(location, fact.location));
+  const first = JSON.stringify(meanwhileOf(trace)[0]?.failure);
+  const failure = failuresOf(trace).find(({ message }) => JSON.stringify(message) === first);
+  if (failure === undefined) return false;
+  const settings = findLeftSettings(trace, (use) => use.startNs <= failure.endNs && isOwnUse(trace, failure, use));
+  return settings.some((fact) => isSameLine(location, fact.location));
 }
 
 function placeOfRace(findings: readonly Finding[]): SourceLocation | null {
