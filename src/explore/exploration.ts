@@ -5,15 +5,16 @@ import type { DecidingEvent, ExplorationProgress, FailureExplanation } from '../
 import type { ScheduledRun } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { type CommandAim, planOfAim } from './commands/aimCommands.ts';
-import { CommandAims } from './commands/commandAims.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
+import { findDelayedCommands } from './commands/delayedCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
-import { aimTicks, withNewSecond } from './newSecond.ts';
+import { withNewSecond } from './newSecond.ts';
 import { outcomeOfRun } from './outcomeOfRun.ts';
 import { Outcomes } from './outcomes.ts';
+import { Planner } from './planner.ts';
 import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner } from './run.ts';
-import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
-import { aimDelays, planFor } from './strategies.ts';
+import { delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
+import { aimDelays } from './strategies.ts';
 
 export interface SearchOptions {
   /** The seed of the baseline run. The others follow it. */
@@ -46,8 +47,6 @@ interface ChangedRun {
   readonly commandAim: CommandAim | undefined;
 }
 
-/** A command that fails in the baseline run and in this many others is not flaky. */
-const maxRunsWithoutPass = 24;
 /** Variables are recorded after this many runs have passed, if as many are left. That costs more than an early failure should. */
 const runsBeforeVariables = 6;
 /** After this many failures that their delays don't repeat, the search for one that they do ends. */
@@ -80,9 +79,7 @@ export class Exploration {
   readonly #options: SearchOptions;
   readonly #orders = new Set<number>();
   #runsAlone = false;
-  #aims: Delay[] = [];
-  #commandAims: CommandAims | undefined;
-  #seedCount = 0;
+  #planner: Planner | undefined;
   #unshrinkable = 0;
   #hasFailed = false;
 
@@ -110,8 +107,7 @@ export class Exploration {
 
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
-    this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
-    this.#commandAims = new CommandAims(this.baseline!);
+    this.#planner = new Planner(this.baseline!, this.#options.seed);
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found === undefined) continue;
@@ -147,7 +143,7 @@ export class Exploration {
   #mayContinue(started: number): boolean {
     const maxRuns = Math.min(
       this.#options.maxRuns ?? Number.POSITIVE_INFINITY,
-      this.hasPassed ? Number.POSITIVE_INFINITY : maxRunsWithoutPass,
+      this.hasPassed ? Number.POSITIVE_INFINITY : this.#planner!.maxRunsWithoutPass,
     );
     return started < maxRuns && this.#unshrinkable < maxUnshrinkable && !this.#options.isTimeUp();
   }
@@ -159,15 +155,12 @@ export class Exploration {
     let started = this.runs;
     const work = async (job: number): Promise<void> => {
       while (job < this.#jobs && changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const commandAim = this.#commandAims!.next();
-        const aim = started++ % 2 === 1 && !commandAim ? this.#aims.shift() : undefined;
-        const seed = this.#options.seed + (aim || commandAim ? 0 : ++this.#seedCount);
-        const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
-        const run = this.#count(await this.#run(aimed ?? planFor(seed, baseline.schedule), { usesSourceMaps: false }));
-        if (commandAim) this.#commandAims!.noteRun(commandAim, run);
+        const { seed, plan, commandAim } = this.#planner!.next(started++, baseline);
+        const run = this.#count(await this.#run(plan, { usesSourceMaps: false }));
+        if (commandAim) this.#planner!.commandAims.noteRun(commandAim, run);
         if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
         if (this.runs === runsBeforeVariables) await this.#aimAtVariables(baseline);
-        if (changed.length === 0 && this.#mayContinue(started)) await this.#commandAims!.sortByRows(this.#runner);
+        if (changed.length === 0 && this.#mayContinue(started)) await this.#planner!.commandAims.sortByRows(this.#runner);
       }
     };
     await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
@@ -178,7 +171,7 @@ export class Exploration {
   async #aimAtVariables(baseline: Run): Promise<void> {
     if (this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) return;
     const recorded = await this.#runner.findVariables?.(baseline);
-    if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
+    if (recorded) this.#planner!.aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
   }
 
   /** Returns whether the order of two commands explains the failure. Aimed runs repeat a failure that its own aim does not explain. */
@@ -187,7 +180,9 @@ export class Exploration {
     const explains = async (aim: CommandAim, aimed: Run): Promise<boolean> =>
       this.#keepCommands(await findDecidingCommands(aim, aimed, run));
     if (commandAim !== undefined && (await explains(commandAim, found))) return true;
-    const suspects = await this.#commandAims!.suspectsFor(found, this.#runner);
+    if (commandAim === undefined && found.failure === null && (await this.#keepCommands(await findDelayedCommands(found, run))))
+      return true;
+    const suspects = await this.#planner!.commandAims.suspectsFor(found, this.#runner);
     for (const aim of new Set(commandAim === undefined ? suspects : [commandAim, ...suspects])) {
       const repeated = await run(planOfAim(this.#options.seed, aim));
       if (haveSameOutcome(repeated, found) && (await explains(aim, repeated))) return true;

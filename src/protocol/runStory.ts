@@ -6,12 +6,14 @@ import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.
 import type { PartState } from '../analysis/workload/partLabels.ts';
 import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { ServedKind } from '../model/codes.ts';
+import type { TranslatableText } from '../model/texts/translatableText.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { OffCpu, Timed } from '../model/trace/offCpu.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { LeftList } from './leftList.ts';
+import type { NextStep } from './nextStep.ts';
 import type { Workload } from './workload.ts';
 
 export interface RangeStory {
@@ -72,15 +74,32 @@ export interface RunStory extends RangeStory {
   /** Whether the trace shows that a run without findings had no problems: it is complete, and has ended without a failure. */
   readonly isAllClear: boolean;
   readonly hasValues?: true;
+  /** Absent if there is none, or the program is running. */
+  readonly next?: NextStep;
   /** False if a newer story will follow: the program is running, or only the findings are known. */
   readonly isFinal: boolean;
   readonly routes: Routes;
   /** Empty unless the program is running. */
   readonly waiting: readonly LongWait[];
   readonly left: LeftList;
+  /** Absent if no failure has a fact. */
+  readonly meanwhile?: readonly MeanwhileEntry[];
   /** What the top-level code ran and awaited. In order of time and without overlaps, like `path`. */
   readonly program: readonly BandSegment[];
   readonly path: readonly BandSegment[];
+}
+
+/** A failure, and what ran beside it. */
+export interface MeanwhileEntry {
+  readonly failure: TranslatableText;
+  /** Of the finding that reports the failure; undefined if none does. */
+  readonly findingId?: string | undefined;
+  /** `subject` shows the lanes of the calls; null if the trace has none of them. */
+  readonly facts: readonly {
+    readonly message: TranslatableText;
+    readonly location: SourceLocation | null;
+    readonly subject: RowSubject | null;
+  }[];
 }
 
 export interface Routes {

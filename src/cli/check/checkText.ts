@@ -6,7 +6,7 @@ import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { uninstrumentedText } from '../../report/missing.ts';
 import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
-import { type NextStep, nextStepLines } from '../summary/nextStep.ts';
+import { type NextCommand, nextStepLines } from '../summary/nextStep.ts';
 import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, type TextStyle, textSection, wrap } from '../terminal/style.ts';
@@ -15,6 +15,7 @@ import { type CheckReport, caveatsOf, extentOfPath, invariantTexts, isHang, isUn
 import { computedLines } from './computedReport.ts';
 import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
+import { meanwhileLines } from './meanwhileReport.ts';
 import { workloadSections, workloadSummary } from './workloadText.ts';
 
 const maxPathLines = 10;
@@ -25,7 +26,7 @@ const partColumns: readonly Column[] = [
   { title: '', align: 'left', cut: 'start' },
 ];
 
-export function checkLines(report: CheckReport, style: TextStyle, next?: NextStep): readonly string[] {
+export function checkLines(report: CheckReport, style: TextStyle, next?: NextCommand): readonly string[] {
   const { outcome, findings, missing } = report;
   const outcomeLines = wrap(printable(outcome), style.width);
   const invariants = invariantTexts(report).flatMap((text) => wrap(printable(text), style.width));
@@ -38,6 +39,7 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...workloadSummary(report.workload, style),
     ...(findings.length === 0 && !isUndecided(report) ? ['', withoutFindings(report), ...advice] : []),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
+    ...textSection(meanwhileLines(report.meanwhile, style), style, 'Meanwhile'),
     ...textSection(invariants, style),
     ...textSection(memoryLines(report, style), style),
     ...waitingSection(report, false, style),

@@ -18,8 +18,8 @@ export function withSwappedCommands(story: FailureExplanation, timelines: FoundF
   const located = withLocatedCommands(story, failing);
   if (located !== null || timelines.passing === null) return located ?? story;
   const passing = load(timelines.passing);
-  const racing = withRacingStatements(story, failing, passing);
-  if (racing !== null) return racing;
+  const named = withLocatedCommands(story, passing, true) ?? withRacingStatements(story, failing, passing);
+  if (named !== null) return named;
   const [swap] = findCommandSwaps({ name: 'A', trace: passing }, { name: 'B', trace: failing });
   return swap === undefined ? story : withSwap(story, describeFailingOrder(swap));
 }

@@ -57,6 +57,7 @@ describe('check', () => {
     expect(code).toBe(1);
     expect(report).toEqual({
       failedRequests: [],
+      meanwhile: [],
       left: [expect.objectContaining({ kind: 'wait', message: 'lock still waits. Nothing can settle its promise any more.' })],
       leftNotes: [],
       version: 1,
@@ -68,6 +69,7 @@ describe('check', () => {
       criticalPath: expect.any(Array),
       whatIf: expect.any(Array),
       missing: [],
+      next: { command: 'trace-concurrency run --variables app.mjs' },
     });
     expect(report.criticalPath[0]).toEqual({ what: 'started', kind: 'start', name: 'app.mjs', place: null, ns: expect.any(Number) });
     const file = join(folder, 'app.mjs');

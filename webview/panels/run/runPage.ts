@@ -11,6 +11,8 @@ import type { ViewState } from '../../state/viewState.ts';
 import { isHeadlineVerdict, verdictOf } from './findingLines.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
+import { meanwhileSection } from './meanwhileSection.ts';
+import { nextStepSection } from './nextStepSection.ts';
 import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
 import { findingSection, timeAndTraffic } from './storySections.ts';
@@ -45,12 +47,13 @@ export function findingsPage(
     ),
     sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
+    meanwhileSection(story.meanwhile, actions),
     isWorkloadFirst || workload === null ? null : element('p', { class: 'dim' }, workload),
     story.hasValues ? wrongResult : null,
     earlierStartsSection(story, actions),
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
-    story.hasValues ? null : wrongResult,
+    story.hasValues ? null : (nextStepSection(story.next, actions) ?? wrongResult),
   ];
 }
 

@@ -1,5 +1,6 @@
 // What the sections of a story can do in their view.
 
+import type { RowSubject } from '../../../src/layout/rows/rowLayout.ts';
 import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import type { ViewHost } from '../../host/host.ts';
@@ -12,11 +13,14 @@ import type { LeftActions } from './leftList.ts';
 export interface StoryActions extends LeftActions {
   followPointer(isOn: boolean): void;
   readonly findHolders: ViewHost['findHolders'];
+  readonly editor: ViewHost['editor'];
   readonly copy: (text: string) => void;
   /** Offers to run the program again with these options. Absent in an exported page. */
   readonly recordValues?: ((options: string) => void) | undefined;
   /** Selects a row of its evidence, by default the first. For a race, a deadlock or a failure, the lanes become those of its calls. */
   showFinding(finding: NumberedFinding, position?: number): void;
+  /** Replaces the lanes with those of some calls, and then calls `onShown`. */
+  showCalls(subject: RowSubject, onShown?: () => void): void;
   /** Emphasizes the steps of an action on the critical path; null for none. */
   highlight(action: string | null): void;
 }
@@ -37,6 +41,7 @@ export function createStoryActions({ store, links, source, host, rowControl, sto
     ...links,
     histories: (file, line) => source.histories(file, line),
     findHolders: host.findHolders,
+    editor: host.editor,
     copy,
     recordValues: host.editor?.recordValues,
     followPointer: (isOn) => store.update({ pointed: isOn ? { atNs: 0, list: null } : null }),
@@ -46,6 +51,7 @@ export function createStoryActions({ store, links, source, host, rowControl, sto
       if (subject === undefined) return select();
       storedStory.withRows(() => void rowControl.setSubject(subject).then(select, onError));
     },
+    showCalls: (subject, onShown) => storedStory.withRows(() => void rowControl.setSubject(subject).then(onShown, onError)),
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };
 }
