@@ -8,7 +8,7 @@ export type Detail = 'profile' | 'deep' | 'include' | 'instances' | 'values' | '
 type Action =
   /** `options`: those of `run` that add the detail. */
   | { readonly kind: 'record'; readonly detail: Detail; readonly options: readonly string[] }
-  | { readonly kind: 'explore' }
+  | { readonly kind: 'explore' | 'retry' }
   | { readonly kind: 'history' | 'whyLine'; readonly location: SourceLocation }
   | { readonly kind: 'whyValue'; readonly row: number }
   | { readonly kind: 'whyOutput'; readonly text: string }

@@ -49,6 +49,7 @@ export function chooseNextStep(trace: Trace, evidence: Evidence): NextStep | nul
 
   // Only `--deep` says what has allocated a growing heap.
   if (evidence.hasGrowingMemory) return record('deep');
+  if (canSearchRetries(trace, evidence)) return { kind: 'retry' };
   if (hasFailure(trace, evidence.findings)) return stepForFailure(trace, evidence);
   const overlap = stepForOverlap(trace, evidence);
   if (overlap !== null) return overlap;
@@ -136,6 +137,13 @@ function canSearch({ header }: Trace, { canExplore }: Evidence): boolean {
   const ending = endingOf(header.ended);
   const hasEndedByItself = (ending === 'succeeded' || ending === 'failed') && header.stoppedNs === undefined;
   return canExplore && hasEndedByItself && !isSimulated(header) && clusterOf(header.command) === null;
+}
+
+/** That search needs a command that passes. */
+function canSearchRetries(trace: Trace, evidence: Evidence): boolean {
+  const { findings } = evidence;
+  const hasPassed = !hasFailed(trace) && findings.every(({ severity }) => severity !== 'error');
+  return hasPassed && findings.some(({ hasRepeats }) => hasRepeats) && canSearch(trace, evidence);
 }
 
 function stepForOverlap(trace: Trace, evidence: Evidence): NextStep | null {

@@ -56,6 +56,8 @@ export interface Finding {
   readonly isUnproven?: true;
   /** The folders of the packages whose code decides whether it does harm, for `--include`. */
   readonly foldersToInclude?: readonly string[];
+  /** Set if a retry of its job has repeated an effect. Only a search shows whether that does harm. */
+  readonly hasRepeats?: true;
   /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;
 }

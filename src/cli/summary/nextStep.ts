@@ -12,7 +12,7 @@ import { chooseNextStep } from '../../report/nextStep.ts';
 import type { CheckReport } from '../check/checkReport.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, showPath, type TextStyle, wrap } from '../terminal/style.ts';
-import type { RepeatArguments } from './repeatArguments.ts';
+import { hasRequests, type RepeatArguments } from './repeatArguments.ts';
 
 export interface NextCommand {
   /** One word before the command. */
@@ -49,17 +49,20 @@ export function findNextStep(trace: Trace, report: CheckReport, path: string, re
     hasGrowingMemory: report.memoryGrowth !== undefined,
     canExplore: repeat.explore !== undefined,
   });
-  const command = step === null ? undefined : commandOfStep(step, path, repeat);
+  const command = step === null ? undefined : commandOfStep(step, trace, path, repeat);
   return command && { ...command, reason: step?.reason };
 }
 
-function commandOfStep(step: NextStep, path: string, { run, explore = [] }: RepeatArguments): NextCommand | undefined {
+function commandOfStep(step: NextStep, trace: Trace, path: string, { run, explore = [] }: RepeatArguments): NextCommand | undefined {
   switch (step.kind) {
     case 'record':
       if (run === undefined || wasTried(step.options, run)) return undefined;
       return { label: labels[step.detail], command: commandOf(['run', ...step.options, ...run]) };
     case 'explore':
-      return { label: 'Explore', command: commandOf(['explore', ...explore]) };
+      // Parallel runs of a server could share its port.
+      return { label: 'Explore', command: commandOf(['explore', ...(hasRequests(trace) ? ['--jobs', '1'] : []), ...explore]) };
+    case 'retry':
+      return { label: 'Explore', command: commandOf(['explore', '--retry', ...explore]) };
     case 'history':
       return { label: 'History', command: commandOn(path, 'history', formatLocation(step.location, { showPath })) };
     case 'whyLine':

@@ -49,9 +49,8 @@ function includeArguments({ header }: Trace): readonly string[] {
   return (header.includedPaths ?? []).flatMap((path) => ['--include', relative(header.cwd, path) || '.']);
 }
 
-/** Parallel runs of a server could share its port. */
 function searchArguments(trace: Trace, isCommand: boolean, command: readonly string[]): readonly string[] {
-  return [...(hasRequests(trace) ? ['--jobs', '1'] : []), ...includeArguments(trace), ...(isCommand ? ['--'] : []), ...command];
+  return [...includeArguments(trace), ...(isCommand ? ['--'] : []), ...command];
 }
 
 export function hasRequests({ spans }: Trace): boolean {

@@ -34,3 +34,7 @@ it.each([
 ])('values are offered only for a failure without a known cause: %s', (_, program, options) => {
   expect(stepOf(storedTrace(program))).toEqual(options ? expect.objectContaining({ options }) : null);
 });
+
+it('a passing run whose retry has repeated an effect leads to the search for retries', () => {
+  expect(stepOf(storedTrace('repeated-job/corrected.ts'))).toEqual({ kind: 'retry' });
+});

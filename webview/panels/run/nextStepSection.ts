@@ -32,6 +32,7 @@ function controlOf(step: NextStep, actions: StoryActions): Child {
   const offer = (title: string, run: () => void): Child =>
     element('p', {}, button({ class: 'outlined', 'data-key': 'next step' }, run, title));
   if (step.kind === 'explore') return offer(t('Try Other Orders'), () => editor.run('findFailure'));
+  if (step.kind === 'retry') return offer(t('Run Jobs Twice…'), () => editor.run('findFailure'));
   if (step.kind !== 'record') return null;
   const { detail } = step;
   const title = titles[detail];

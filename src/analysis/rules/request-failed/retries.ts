@@ -19,14 +19,25 @@ export function listRepeats(trace: Trace, attempts: readonly SpanIndex[]): Findi
 }
 
 /** Null if no attempt has repeated an effect, or has failed on one. */
-export function describeRetries(trace: Trace, alike: readonly Failure[]): Pick<Finding, 'related' | 'suggestion'> | null {
+export function describeRetries(trace: Trace, alike: readonly Failure[]): Pick<Finding, 'related' | 'suggestion' | 'hasRepeats'> | null {
   for (const { span, fate } of alike.slice(0, maxJobs)) {
     const attempts = attemptsAround(trace, span);
     if (attempts.length < 2) continue;
     const related = listRepeats(trace, attempts);
     const ownRow = fate === 'final' ? describeOwnRow(trace, attempts) : undefined;
-    if (ownRow !== undefined) return { related: [ownRow, ...related], suggestion: translatableText('Let a retry accept its own row, as with ON CONFLICT DO NOTHING, so that it gets to the rest of its work.') };
-    if (related.length > 0) return { related, suggestion: translatableText('To learn whether a repetition does harm, run explore --retry with your tests.') };
+    if (ownRow !== undefined)
+      return {
+        related: [ownRow, ...related],
+        suggestion: translatableText(
+          'Let a retry accept its own row, as with ON CONFLICT DO NOTHING, so that it gets to the rest of its work.',
+        ),
+      };
+    if (related.length > 0)
+      return {
+        related,
+        hasRepeats: true,
+        suggestion: translatableText('To learn whether a repetition does harm, run explore --retry with your tests.'),
+      };
   }
   return null;
 }
@@ -36,5 +47,13 @@ function describeOwnRow(trace: Trace, attempts: readonly SpanIndex[]): Finding['
   const location = found && ownLineOf(trace, found.earlier.action.lines);
   if (!location) return undefined;
   const { earlier, later } = found;
-  return { location, message: translatableText('Attempt {0} failed on the row that attempt {1} had committed with {2}', String(later.attempt), String(earlier.attempt), earlier.action.name) };
+  return {
+    location,
+    message: translatableText(
+      'Attempt {0} failed on the row that attempt {1} had committed with {2}',
+      String(later.attempt),
+      String(earlier.attempt),
+      earlier.action.name,
+    ),
+  };
 }

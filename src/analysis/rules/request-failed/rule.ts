@@ -111,7 +111,7 @@ function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<F
     evidence: [...alike, ...later].map(({ span }): Evidence => ({ kind: 'span', index: span })),
     message: isRest ? describeRest(trace, alike) : describeOutcome(trace, alike),
     ...(error === null ? { suggestion: howToFindError(trace, first.span) } : { errorSteps: deedsOfError(trace, error) }),
-    ...(retries !== null && { suggestion: retries.suggestion }),
+    ...retries,
     related: [
       ...(ownRetries?.related ?? []),
       ...(error === null ? otherFailuresOf(trace, first.span) : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
