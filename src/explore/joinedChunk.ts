@@ -17,7 +17,8 @@ export function findJoinedChunk(
   if (threads.some((thread) => haveOtherOrder(userSteps(thread), stepsIn(passingRun, thread)))) return null;
 
   for (const thread of threads) {
-    const [own, usual] = [userSteps(thread), stepsIn(passingRun, thread)];
+    const own = userSteps(thread);
+    const usual = stepsIn(passingRun, thread);
     const at = own.findIndex((step, index) => step.lineage !== usual[index]?.lineage || lengthOf(step) !== lengthOf(usual[index]));
     const step = own[at];
     if (step === undefined || step.lineage !== usual[at]?.lineage || !isRechunked(own.slice(at), usual.slice(at))) continue;

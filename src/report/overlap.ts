@@ -30,7 +30,8 @@ function overlapOfFile(trace: Trace): Overlap | null {
 function overlapOfTable(trace: Trace): Overlap | null {
   const { read, write } = findTableOverlap(trace)?.[1] ?? {};
   if (read === undefined || write === undefined) return null;
-  const [readAt, writeAt] = [sourceOfCommand(trace, read), sourceOfCommand(trace, write)];
+  const readAt = sourceOfCommand(trace, read);
+  const writeAt = sourceOfCommand(trace, write);
   if (readAt === 0 || writeAt === 0) return null;
   return {
     message: `Two calls read the table ${tableOf(trace, read)} (${placeOf(trace, readAt)}) before either wrote to it (${placeOf(trace, writeAt)}). This trace has no keys, so they may have used different rows.`,

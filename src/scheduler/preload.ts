@@ -1,6 +1,5 @@
 // The scheduler's preload: guards a thread, and takes over its event loop when user code starts, unless the run is unscheduled.
 
-import { startInjecting } from './retries/startInjecting.ts';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
@@ -30,6 +29,7 @@ import { showOriginalNames } from './originalNames.ts';
 import { orExit, reportFailuresIn } from './ownFailures.ts';
 import { isEntryToUserCode, isInRunnerPackage, Project } from './project.ts';
 import { reportSecrets } from './reportSecrets.ts';
+import { startInjecting } from './retries/startInjecting.ts';
 import { Scripts } from './scripts.ts';
 import { watchServers } from './servers/watchServers.ts';
 import { takeParent } from './sources/otherThreads.ts';

@@ -35,12 +35,14 @@ export function findOwnRow(trace: Trace, attempts: readonly SpanIndex[]): Contra
     ({ action, attempt }) => attempt === attempts.length && action.command && isDuplicateKey(trace, action.command),
   );
   if (later === undefined) return undefined;
-  const isSameRow = ({ action }: NumberedAction): boolean => {
-    const sameness = compare(trace, action, later.action);
-    return sameness === 'yes' || (sameness === 'perhaps' && !isInLoop(trace, action));
-  };
-  const earlier = actions.find(
-    (each) => each.attempt < later.attempt && each.action.isEffect && each.action.key === later.action.key && isSameRow(each),
-  );
+  const { key, shape, command } = later.action;
+  const candidates = actions.filter(({ action, attempt }) => attempt < later.attempt && action.isEffect && action.shape === shape);
+  // The row can have a new id or date in each attempt, but the values of the unique index are the same.
+  const isAlike = ({ action }: NumberedAction): boolean =>
+    action.key === key &&
+    !isInLoop(trace, action) &&
+    action.command!.content!.inputs.some((hash) => command!.content!.inputs.includes(hash));
+  const withContent = candidates.filter(({ action }) => action.command?.content !== undefined);
+  const earlier = withContent.find(({ action }) => compare(trace, action, later.action) === 'yes') ?? withContent.find(isAlike);
   return earlier && { earlier, later };
 }

@@ -67,7 +67,8 @@ const shapesByLine = oncePerTrace((trace) => {
     const role = commandOfSpan(trace).get(span)?.role;
     // A client connects and opens transactions on behalf of the first line that needs that.
     if (role !== undefined && role !== 'read' && role !== 'write') continue;
-    for (const source of linesOfSpan(trace, span)) entryOf(shapes, textOfLine(trace, source), () => new Set()).add(shapeOfSpan(trace, span));
+    for (const source of linesOfSpan(trace, span))
+      entryOf(shapes, textOfLine(trace, source), () => new Set()).add(shapeOfSpan(trace, span));
   }
   return shapes;
 });

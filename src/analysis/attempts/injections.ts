@@ -1,7 +1,7 @@
 // Reads from the trace of one run of `explore --retry` which jobs were chosen, and what was injected into them.
 
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Injection } from '../../model/schedule/retries.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { spanOfFact } from '../activities/taskActivities.ts';
@@ -20,6 +20,7 @@ export interface ChosenJob extends Omit<Injection, 'effect'> {
 }
 
 export interface RecordedInjection extends Injection {
+  readonly attempt: SpanIndex;
   /** The action whose response was lost. Undefined if the job ran again after a success, or if the trace does not show the action. */
   readonly lost: Action | undefined;
 }
@@ -38,7 +39,7 @@ export const chosenJobsOf: (trace: Trace) => readonly ChosenJob[] = oncePerTrace
     const injections = attempts.flatMap((span) =>
       (byAttempt.get(span) ?? []).flatMap(({ step, effect, timeNs }) => {
         const lost = step === 'lost' ? actionsOf(trace, span).findLast(({ doneNs }) => doneNs <= timeNs) : undefined;
-        return step === 'lost' || step === 'again' ? [{ ...identity, effect, lost }] : [];
+        return step === 'lost' || step === 'again' ? [{ ...identity, effect, attempt: span, lost }] : [];
       }),
     );
     // Only the sender knows the limit of a job in pg-boss.

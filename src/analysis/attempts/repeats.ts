@@ -31,7 +31,7 @@ export interface NumberedAction {
 /** `perhaps`: the trace does not show whether both are about the same data. */
 type Sameness = 'yes' | 'perhaps' | 'no';
 
-/** Of the actions with one key, only so many are compared with a later one. */
+/** Limits the comparisons among the actions with one key. */
 const maxCompared = 200;
 
 /** All attempts of the job that one of them belongs to, in their order. */

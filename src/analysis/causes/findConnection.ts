@@ -59,7 +59,8 @@ export function findConnection(clocks: ClockIndex, first: EventIndex, second: Ev
  * have links without a record. A thread that was killed afterwards still has all the records that this needs.
  */
 export function orderOfPoints(trace: Trace, from: Point, to: Point): 'ordered' | 'unordered' | 'undecided' {
-  const [fromThread, toThread] = [threadOfSlice(trace, from.block), threadOfSlice(trace, to.block)];
+  const fromThread = threadOfSlice(trace, from.block);
+  const toThread = threadOfSlice(trace, to.block);
   if (from.block === to.block) return 'ordered';
   // An untraced shell can have started one program after the other.
   if (trace.threads[fromThread].endNs < trace.threads[toThread].startNs) return 'ordered';

@@ -1,4 +1,4 @@
-// Finds the stall or pause that covered the last wait of a failing call, in its own thread or in that of the server which it had called.
+// Finds the stall or pause that covered the last wait of a failing call, in its own thread or in the server that it called.
 
 import { spanCode } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
@@ -32,7 +32,8 @@ export function findCoveringStall(trace: Trace, failure: Failure): readonly Fact
   const wait = failure.isHang ? -1 : lastWaitOf(trace, failure);
   const waitsAt = wait < 0 ? null : sourceLocation(trace, waits.source[wait]);
   if (waitsAt === null) return [];
-  const [fromNs, toNs] = [waits.startNs.at(wait), endOf(trace, failure, wait)];
+  const fromNs = waits.startNs.at(wait);
+  const toNs = endOf(trace, failure, wait);
   const overlapOf = (span: SpanIndex): number => Math.min(toNs, spans.endNs.at(span)) - Math.max(fromNs, spans.startNs.at(span));
   const candidates = [failure.thread, ...serversOf(trace, wait)].flatMap((thread) => standstillsOf(trace)[thread]);
   const stall = candidates.find((span) => overlapOf(span) > (toNs - fromNs) / 2 && !isOwnStall(trace, failure, span));
@@ -54,7 +55,7 @@ export function findCoveringStall(trace: Trace, failure: Failure): readonly Fact
   return [{ kind: 'stall', message, location, atNs: Math.min(toNs, spans.endNs.at(stall)), accesses }];
 }
 
-/** Of the waits that lasted until the failure, the one that began last. That is the one of the innermost call. */
+/** Returns the wait of the innermost call that was still waiting at the failure. */
 function lastWaitOf(trace: Trace, failure: Failure): WaitIndex {
   const { waits } = trace;
   const calls = failure.task < 0 ? Array.from(tasksOfActivity(trace, failure.activity)) : [failure.task];

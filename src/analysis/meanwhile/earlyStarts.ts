@@ -68,7 +68,8 @@ function findEarlyTimer(trace: Trace, { task, endNs }: Failure): Fact | undefine
   const firedNs = slices.startNs.at(tasks.lastSlice[timer]);
   const wait = creator >= 0 && isUserTask(trace, creator) ? waitAt(trace, creator, firedNs) : -1;
   const isOpen = wait >= 0 && waits.startNs.at(wait) < firedNs && endingTimer(trace, wait) !== timer;
-  const [setAt, waitsAt] = [sourceLocation(trace, tasks.source[timer]), isOpen ? sourceLocation(trace, waits.source[wait]) : null];
+  const setAt = sourceLocation(trace, tasks.source[timer]);
+  const waitsAt = isOpen ? sourceLocation(trace, waits.source[wait]) : null;
   // An `await` at the line of the timer waits for that timer.
   if (setAt === null || waitsAt === null || (setAt.file === waitsAt.file && setAt.line === waitsAt.line)) return undefined;
 

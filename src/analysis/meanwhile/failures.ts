@@ -47,7 +47,7 @@ export interface Failure {
 const activityRules: ReadonlySet<string> = new Set(['test-failed', 'request-failed']);
 const errorRules: ReadonlySet<string> = new Set(['uncaught-exception', 'unhandled-rejection']);
 const hangRules: ReadonlySet<string> = new Set(['never-settled', 'exited-early']);
-/** Of the activities between a use and the one that has led to it. A damaged trace could have a cycle. */
+/** Limits the walk from an activity up to its causes, because a damaged trace could have a cycle. */
 const maxFlowDepth = 16;
 const ownTasks = new WeakMap<Failure, Uint8Array>();
 

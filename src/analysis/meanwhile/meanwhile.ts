@@ -22,7 +22,7 @@ import { findMissedMessages } from './missedMessages.ts';
 export interface Meanwhile {
   /** One sentence. */
   readonly failure: TranslatableText;
-  /** Of the finding that reports the failure; undefined if none does. */
+  /** Undefined if no finding reports the failure. */
   readonly findingId?: string | undefined;
   /** One to three, the nearest to the failure first. */
   readonly facts: readonly Fact[];

@@ -20,7 +20,8 @@ export function findMissedMessages(trace: Trace, isOwn: (use: Use) => boolean): 
     if (publication === undefined || publication.command!.content!.count !== 0) return [];
     if (!areUnordered(trace, channel, publication, subscription)) return [];
 
-    const [published, subscribed] = [describeUse(trace, publication, subscription), describeUse(trace, subscription, publication)];
+    const published = describeUse(trace, publication, subscription);
+    const subscribed = describeUse(trace, subscription, publication);
     const message = Number.isFinite(subscription.endNs)
       ? translatableText(
           '{0} came {1} before Redis confirmed {2} for the same channel.',

@@ -1,6 +1,5 @@
 // The list of all rules. A new rule is a folder beside this file, and a line here.
 
-import { repeatedJob } from './repeated-job/rule.ts';
 import type { Finding } from '../findings/finding.ts';
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
@@ -30,6 +29,7 @@ import { pendingPromisesGrow } from './pending-promises-grow/rule.ts';
 import { poolSize } from './pool-size/rule.ts';
 import { possibleDeadlock } from './possible-deadlock/rule.ts';
 import { readAwaitWrite } from './read-await-write/rule.ts';
+import { repeatedJob } from './repeated-job/rule.ts';
 import { requestFailed } from './request-failed/rule.ts';
 import { resourceExhausted } from './resource-exhausted/rule.ts';
 import { sequentialAwaits } from './sequential-awaits/rule.ts';

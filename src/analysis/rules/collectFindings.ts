@@ -1,14 +1,10 @@
 // Collects the findings of all rules.
 
-import { hasInjections, onlyRetriesNote } from '../attempts/injections.ts';
-import { repeatedJob } from './repeated-job/rule.ts';
-import { testFailed } from './test-failed/rule.ts';
-import { uncaughtException } from './uncaught-exception/rule.ts';
-import { unhandledRejection } from './unhandled-rejection/rule.ts';
 import { siteKinds } from '../../model/facts/sites.ts';
 import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { hasInjections, onlyRetriesNote } from '../attempts/injections.ts';
 import { threadHas } from '../coverage.ts';
 import { noteUnchecked } from '../cutSearches.ts';
 import { withDeclaredReasons } from '../declared.ts';
@@ -24,6 +20,10 @@ import { withAdviceOfCause } from './consequences.ts';
 import { withPresumedCall } from './presumedCalls.ts';
 import { withLikelyCauses } from './read-await-write/likelyCauses.ts';
 import { readAwaitWrite } from './read-await-write/rule.ts';
+import { repeatedJob } from './repeated-job/rule.ts';
+import { testFailed } from './test-failed/rule.ts';
+import { uncaughtException } from './uncaught-exception/rule.ts';
+import { unhandledRejection } from './unhandled-rejection/rule.ts';
 import { atUserLine, judgeInPackage } from './userLine.ts';
 import { withInputs } from './withInputs.ts';
 

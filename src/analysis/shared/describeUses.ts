@@ -70,7 +70,7 @@ export function describeUse(trace: Trace, use: Use, rival: Use = use): Translata
   return outcome ? translatableText('{0} ({1})', text, outcome) : text;
 }
 
-/** `reserve in POST /orders at stock.ts:7`. It names the request, test or thread only if that of `rival` differs. */
+/** `reserve in POST /orders at stock.ts:7`. It names the request, test or thread only if `rival` has another one. */
 export function describeCaller(trace: Trace, use: Use, rival: Use = use): TextValue {
   const context = contextOf(trace, use, rival);
   const caller = context === null ? functionOfUse(trace, use) : translatableText('{0} in {1}', functionOfUse(trace, use), context);

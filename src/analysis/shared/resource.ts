@@ -6,7 +6,7 @@ import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/inde
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
-/** `table` stands for its rows. `key` and `channel` are those of Redis, and `connection` is one to any service. */
+/** `table` stands for its rows. `key` and `channel` belong to Redis. A `connection` can lead to any service. */
 export type ResourceKind = 'table' | 'key' | 'channel' | 'connection' | 'file' | 'stream' | 'lock';
 
 export interface Resource {

@@ -8,7 +8,6 @@ import { onlyRacesNote } from '../../analysis/trials/trials.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveTrace } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
-import { type GuardedRequest, reportGuardedRuns } from './guardedRuns.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
@@ -18,6 +17,7 @@ import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { type GuardedRequest, reportGuardedRuns } from './guardedRuns.ts';
 import { Saving } from './saving.ts';
 
 export interface DuplicationRequest extends GuardedRequest {

@@ -1,18 +1,24 @@
 // `trace-concurrency explore`: chooses a kind of search by its flag, and refuses the options of the others.
 
-import { retryMode } from '../explore/modes/retry.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { allOrdersMode } from '../explore/modes/allOrders.ts';
 import { delaysMode } from '../explore/modes/delays.ts';
 import { duplicateMode } from '../explore/modes/duplicate.ts';
 import { faultsMode } from '../explore/modes/faults.ts';
+import { retryMode } from '../explore/modes/retry.ts';
 import { stepMode } from '../explore/modes/step.ts';
 import type { Installation } from '../installation.ts';
 import { findMode, namesIn, type Subcommand } from '../subcommand.ts';
 
 /** `--step` comes before `--faults`, because it accepts that option. */
-const modes: Readonly<Record<string, Subcommand>> = { all: allOrdersMode, duplicate: duplicateMode, retry: retryMode, step: stepMode, faults: faultsMode };
+const modes: Readonly<Record<string, Subcommand>> = {
+  all: allOrdersMode,
+  duplicate: duplicateMode,
+  retry: retryMode,
+  step: stepMode,
+  faults: faultsMode,
+};
 
 export const exploreSubcommand: Subcommand = {
   help: delaysMode.help,

@@ -91,6 +91,7 @@ export function reportRun(
   const empty = describeEmptyRun(trace);
   const outcome = [...outcomeLines(header, report, style), ...workloadSummary(report.workload, style)];
   const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
+  const offersOtherStep = report.profileOffer !== undefined && next !== undefined && !next.command.includes(' --profile');
   const needsRoomForFindings = stream.isTTY && report.findings.length > 0;
   const lines = [
     ...(empty === null ? caveatsOf(report).flatMap((text) => wrap(text, style.width)) : []),
@@ -102,7 +103,7 @@ export function reportRun(
     ...memoryLines(report, style),
     ...(needsRoomForFindings ? [] : cpuNoteLines(report, style)),
     ...leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style),
-    ...computedLines(report, maxComputed, style),
+    ...(offersOtherStep ? [] : computedLines(report, maxComputed, style)),
     ...missingSection(
       [
         ...missingTexts({ ...trace, header: { ...header, gaps } }),

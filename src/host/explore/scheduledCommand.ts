@@ -1,6 +1,5 @@
 // Runs one command under the scheduler as often as needed, each time in a copy of its folder. Long because each kind of run needs the same slots, logs and consent.
 
-import type { RetryPlan } from '../../model/schedule/retries.ts';
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
@@ -9,6 +8,7 @@ import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import type { Refusal } from '../../model/schedule/consent.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Obstacle } from '../../model/schedule/keptRunner.ts';
+import type { RetryPlan } from '../../model/schedule/retries.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { reportAsUnwritable } from '../errors.ts';

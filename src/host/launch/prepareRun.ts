@@ -32,7 +32,15 @@ export interface RecordingOptions
     ChosenFields,
     Pick<
       LaunchContract,
-      'isDebugged' | 'isDeep' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'thresholds' | 'includedPaths' | 'tracksAccesses' | 'hasInjector'
+      | 'isDebugged'
+      | 'isDeep'
+      | 'isSurvey'
+      | 'takesHeapSnapshot'
+      | 'replacesTool'
+      | 'thresholds'
+      | 'includedPaths'
+      | 'tracksAccesses'
+      | 'hasInjector'
     > {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];

@@ -1,10 +1,10 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
-import type { RetryPlan } from './retries.ts';
 import type { Choice, ChoicePlan, Footprint } from './choices.ts';
 import type { GuardContract } from './consent.ts';
 import type { Obstacle } from './keptRunner.ts';
 import type { WritableFolders } from './lockstep.ts';
+import type { RetryPlan } from './retries.ts';
 import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn, WaitingLines } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */

@@ -24,13 +24,13 @@ export interface Injection {
 }
 
 /**
- * - `sweep`: all injections in turn, for one kind of job or for all.
+ * - `sweep`: all injections in turn, for one kind of job or for all. The `spared` effects keep their response.
  * - `single`: one injection. As in a sweep, the handler is called again at once, so the library sees one slow attempt.
  * - `confirm`: one injection, after which the library itself runs the job again.
  */
 export type RetryPlan =
   | { readonly kind: 'undisturbed' }
-  | { readonly kind: 'sweep'; readonly job?: string | undefined }
+  | { readonly kind: 'sweep'; readonly job?: string | undefined; readonly spared?: readonly string[] }
   | ({ readonly kind: 'single' | 'confirm' } & Injection);
 
 /** What the settings of a job and its library allow. */

@@ -18,8 +18,8 @@ export class DisturbedJob {
   }
 
   /** Each attempt gets one effect further, and after the first success there is one more. */
-  async sweep(): Promise<unknown> {
-    const lost = new Set<string>();
+  async sweep(spared: readonly string[] = []): Promise<unknown> {
+    const lost = new Set(spared);
     const isNew: LossDecision = (effect) => !lost.has(effect) && lost.add(effect).size <= maxLosses;
     for (;;) {
       const result = await this.#attempt(hasRetriesLeft(this.#job) ? isNew : undefined);

@@ -21,7 +21,7 @@ export function startInjecting({ folder, internals, project, scripts }: WatchedT
 
     attempts.watchReactions(job.promiseClass);
     const disturbed = new DisturbedJob(job, test, attempts);
-    return plan.kind === 'sweep' ? disturbed.sweep() : disturbed[plan.kind](plan.effect);
+    return plan.kind === 'sweep' ? disturbed.sweep(plan.spared) : disturbed[plan.kind](plan.effect);
   };
   const injector: Injector = {
     disturb,

@@ -1,6 +1,5 @@
 // Records calls, callbacks and promises: connects the probes of all features to the instrumented code, and enables the hooks.
 
-import { withInjectedErrors } from './probes/injectedErrors.ts';
 import { type FindOriginalColumn, originalColumn } from '../../model/source/columnEdits.ts';
 import { guarded } from '../base/guard.ts';
 import type { Feature, Tracer } from '../sources/feature.ts';
@@ -23,6 +22,7 @@ import type { StateSink } from './nodes/instanceStates.ts';
 import { spelledStatesOf } from './nodes/spelledStates.ts';
 import { followStates } from './nodes/stateFollower.ts';
 import { createFullProbes } from './probes/fullProbes.ts';
+import { withInjectedErrors } from './probes/injectedErrors.ts';
 import { createLevelProbes } from './probes/levelProbes.ts';
 import { installProbes } from './probes/probes.ts';
 import { withSurvey } from './survey/surveyProbes.ts';

@@ -102,7 +102,7 @@ describe('attach', () => {
   async function startBlocked() {
     const folder = makeFolder();
     const code = `console.log('ready');
-      child_process.execSync('until [ -e continue ]; do sleep 0.05; done');
+      child_process.execSync('until [ -e continue ] || [ ! -d "$PWD" ]; do sleep 0.05; done');
       process.stdin.on('data', () => setImmediate(() => setImmediate(() => console.log(inspector.url()))));`;
     const program = start(folder, process.execPath, ['--inspect-port=0', '-e', code]);
     const unblock = () => writeFileSync(join(folder, 'continue'), '');

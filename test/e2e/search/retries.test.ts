@@ -98,6 +98,13 @@ assert.equal(accepted.filter((path) => path === '/charge').length, 1);`);
   expect(report.jobs[0].story[0].message).toMatch(/lost the response to POST \S+\/charge/);
 });
 
+it('gets to the effects after a call whose error the handler swallows', async () => {
+  const { report } = await verdictsOf(`let isDone = false;
+await runJob('job', async () => { if (isDone) return; await post('/metric').catch(() => {}); await post('/charge'); isDone = true; });
+assert.equal(accepted.filter((path) => path === '/charge').length, 1);`);
+  expect(report.jobs[0].story[0].message).toMatch(/lost the response to POST \S+\/charge/);
+});
+
 it('names the effect that it could not disturb', async () => {
   const { report } = await verdictsOf("await runJob('job', () => fetch(api + '/mail', { method: 'POST' }));");
   expect(report.jobs[0].undisturbed).toMatchObject([{ message: expect.stringMatching(/POST \S+\/mail/) }]);

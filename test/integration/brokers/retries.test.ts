@@ -47,7 +47,7 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
 
   it('disturbs a library that Jest has loaded', async () => {
     const jest = join(root, 'test/packages/runners/current/node_modules/jest/bin/jest.js');
-    const config = JSON.stringify({ rootDir: cwd, transform: {}, testRegex: 'usage.test.cjs' });
+    const config = JSON.stringify({ rootDir: cwd, transform: {}, testRegex: 'usage.jest.cjs' });
     expect(linesOf((await searchCommand('--', 'node', jest, '--config', config)).story).slice(1)).toEqual([
       '9: Its retry repeated Redis INCR.',
       expect.stringMatching(/^16: Test "meters the usage once" failed/),

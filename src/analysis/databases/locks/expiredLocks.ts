@@ -29,8 +29,7 @@ export function findExpiredLocks(trace: Trace): readonly ExpiredLock[] {
     const { service, peer, content } = command;
     if (service !== 'Redis' || content === undefined) continue;
     const keyOf = (hash: number): string => `${peer} ${content.database} ${hash}`;
-    if (isLease(command))
-      entryOf(byKey, keyOf(content.inputs[0]), () => ({ grants: [], releases: [] })).grants.push(command);
+    if (isLease(command)) entryOf(byKey, keyOf(content.inputs[0]), () => ({ grants: [], releases: [] })).grants.push(command);
     else if (releasing.test(content.shape)) for (const hash of content.inputs) byKey.get(keyOf(hash))?.releases.push(command);
   }
   return [...byKey.values()].flatMap(({ grants, releases }) =>

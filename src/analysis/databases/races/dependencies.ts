@@ -1,8 +1,8 @@
 // Finds why one access must come before one of another unit in any order that explains the run. These are the edges of Adya's
 // serialization graph, with one more for a write that a constraint has refused.
 
-import type { Trace } from '../../../model/trace/trace.ts';
 import type { Command } from '../../../model/trace/commands.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
 import { hasFailed, sentAt } from '../../attribution/commandFacts.ts';
 import { conflictOf } from '../conflicts.ts';
 import { canInsert, hasChanged, hasWritten, isWrite, type RowAccess } from '../rowAccesses.ts';

@@ -50,5 +50,12 @@ function assertionOf(trace: Trace, { id, name, message, location, evidence }: Fi
   const error = isTest ? trace.strings[trace.spans.detail[row.index]!]! : text;
   const hasNoError = isTest && trace.spans.source[row.index] === 0;
   const [startNs, endNs] = timeOfEvidence(trace, row);
-  return { id, message: text, place: location, test: isTest ? name : undefined, atNs: endNs || startNs, isTimeout: hasNoError || timeout.test(error) };
+  return {
+    id,
+    message: text,
+    place: location,
+    test: isTest ? name : undefined,
+    atNs: endNs || startNs,
+    isTimeout: hasNoError || timeout.test(error),
+  };
 }

@@ -2,14 +2,17 @@
 //
 //     sweep of this kind ─ fails ─→ each injection alone ─ does harm ─→ with the library's retry ─ the same ─→ undisturbed ─ passes ─→ unsafe
 
+import { hasUnreachedEffects, jobsOfKind } from '../../../analysis/attempts/sweptEffects.ts';
 import type { Injection } from '../../../model/schedule/retries.ts';
 import { uncheckedJobs } from '../../../model/schedule/retryReport.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
 import { findAssertions } from './failedAssertions.ts';
 import { type Doubt, type Harm, judgeInjection } from './judgeInjection.ts';
 import type { RetryRun, RetryRuns } from './retryRuns.ts';
 
-/** `run`: the one that shows it. */
-export type Judgement = Doubt | (Harm & { readonly run: RetryRun }) | { readonly kind: 'passed'; readonly run: RetryRun };
+export type Judgement = Doubt | ConfirmedHarm | { readonly kind: 'passed'; readonly sweeps: readonly Trace[] };
+/** `run`: the one that has confirmed it. */
+type ConfirmedHarm = Harm & { readonly run: RetryRun };
 
 export interface Search {
   readonly runs: RetryRuns;
@@ -22,13 +25,24 @@ const stopped: Doubt = { kind: 'doubt', reason: 'stopped' };
 const reasonsByRank = Object.keys(uncheckedJobs);
 
 export async function judgeJob(name: string, search: Search): Promise<Judgement> {
-  const { runs, sweep } = search;
-  if (sweep.ended === 0 || isBesideFailures(name, search)) return judgePassed(name, sweep);
+  const { runs, sweep, undisturbed } = search;
+  const hasPassed = sweep.ended === 0 || isBesideFailures(name, search);
   const isAlone = sweep.jobs.every(({ job }) => job === name) && sweep.jobs.length > 0;
-  const ownSweep = isAlone ? sweep : await runs.run({ kind: 'sweep', job: name });
-  if (ownSweep === null) return stopped;
-  if (ownSweep.ended === 0) return judgePassed(name, ownSweep);
+  let run = hasPassed || isAlone ? sweep : await runs.run({ kind: 'sweep', job: name });
+  const sweeps: Trace[] = [];
+  const spared: string[] = [];
+  while (run !== null) {
+    if (run.ended !== 0 && !(run === sweep && hasPassed)) return narrowDown(run, search);
+    sweeps.push(run.trace);
+    const lost = jobsOfKind(run.trace, name).flatMap(({ injections }) => injections.flatMap(({ effect }) => effect || []));
+    if (lost.length === 0 || !hasUnreachedEffects(name, undisturbed.trace, sweeps)) return judgePassed(name, sweeps);
+    spared.push(...lost);
+    run = await runs.run({ kind: 'sweep', job: name, spared });
+  }
+  return stopped;
+}
 
+async function narrowDown(ownSweep: RetryRun, search: Search): Promise<Doubt | ConfirmedHarm> {
   const doubts: Doubt[] = [{ kind: 'doubt', reason: 'onlyTogether', failure: findAssertions(ownSweep)[0] }];
   for (const injection of listSuspects(ownSweep)) {
     const judgement = await tryInjection(injection, search);
@@ -38,9 +52,9 @@ export async function judgeJob(name: string, search: Search): Promise<Judgement>
   return doubts.sort((a, b) => reasonsByRank.indexOf(a.reason) - reasonsByRank.indexOf(b.reason))[0]!;
 }
 
-function judgePassed(name: string, run: RetryRun): Judgement {
-  const hasRunTwice = run.jobs.some(({ job, attempts, injections }) => job === name && injections.length > 0 && attempts.length > 1);
-  return hasRunTwice ? { kind: 'passed', run } : { kind: 'doubt', reason: 'notRepeated' };
+function judgePassed(name: string, sweeps: readonly Trace[]): Judgement {
+  const hasRunTwice = jobsOfKind(sweeps[0]!, name).some(({ attempts, injections }) => injections.length > 0 && attempts.length > 1);
+  return hasRunTwice ? { kind: 'passed', sweeps } : { kind: 'doubt', reason: 'notRepeated' };
 }
 
 /** Undefined unless all failures are of tests that have a disturbed job. Any job can have caused another failure. */
@@ -65,7 +79,7 @@ function listSuspects(sweep: RetryRun): readonly Injection[] {
 }
 
 /** Undefined if the command passes with it. */
-async function tryInjection(injection: Injection, { runs, undisturbed }: Search): Promise<Exclude<Judgement, { kind: 'passed' }> | undefined> {
+async function tryInjection(injection: Injection, { runs, undisturbed }: Search): Promise<Doubt | ConfirmedHarm | undefined> {
   const single = await runs.run({ kind: 'single', ...injection });
   if (single === null) return stopped;
   if (single.ended === 0) return undefined;

@@ -1,9 +1,9 @@
 // The search of `explore --retry`: runs the command undisturbed, sweeps all jobs, and gives each kind its verdict.
 
 import { ownLineOf } from '../../../analysis/attempts/effectLines.ts';
-import { type Action, effectsOf } from '../../../analysis/attempts/effects.ts';
 import { listJobKinds } from '../../../analysis/attempts/jobKinds.ts';
 import { findRepeats } from '../../../analysis/attempts/repeats.ts';
+import { findUndisturbedEffects, jobsOfKind, type TracedEffect } from '../../../analysis/attempts/sweptEffects.ts';
 import { shownOutput } from '../../../explore/run.ts';
 import { prepareOutputPath, saveTrace } from '../../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
@@ -81,7 +81,7 @@ class Verdicts {
   add(name: string, judgement: Judgement): void {
     if (judgement.kind === 'doubt') this.jobs.push(uncheckedVerdict(name, judgement));
     else if (judgement.kind === 'harm') this.#addUnsafe(name, judgement, judgement.run);
-    else this.jobs.push(passedVerdict(name, judgement.run));
+    else this.jobs.push(passedVerdict(name, judgement.sweeps));
   }
 
   #addUnsafe(name: string, { lost, change, assertions }: Harm, run: RetryRun): void {
@@ -89,7 +89,14 @@ class Verdicts {
     const path = number === 1 ? this.#path : this.#path.replace(/(?:\.ctrace)?$/, `-${number}.ctrace`);
     const isSaved = this.saving.save(path, () => saveTrace(run.path, path));
     const story = [lost, change, assertions[0]!].map(sentenceOf);
-    this.jobs.push({ name, verdict: 'unsafe', reason: null, repeats: listRepeats(name, run), story, ...(isSaved && { trace: path }) });
+    this.jobs.push({
+      name,
+      verdict: 'unsafe',
+      reason: null,
+      repeats: listRepeats(name, [run.trace]),
+      story,
+      ...(isSaved && { trace: path }),
+    });
 
     const [injected] = reportFindings(run.trace).values();
     const related = story.flatMap(({ message, place }) => (place === null ? [] : [{ message, place }]));
@@ -98,29 +105,13 @@ class Verdicts {
   }
 }
 
-function passedVerdict(name: string, run: RetryRun): JobVerdict {
-  const injections = run.jobs.flatMap((each) => (each.job === name ? each.injections : [])).length;
-  return {
-    name,
-    verdict: 'no failure',
-    reason: null,
-    injections,
-    undisturbed: listUndisturbed(name, run),
-    repeats: listRepeats(name, run),
-    story: [],
-  };
+function passedVerdict(name: string, sweeps: readonly Trace[]): JobVerdict {
+  const injections = sweeps.flatMap((trace) => jobsOfKind(trace, name).flatMap((job) => job.injections)).length;
+  const undisturbed = findUndisturbedEffects(name, sweeps).map(describeEffect);
+  return { name, verdict: 'no failure', reason: null, injections, undisturbed, repeats: listRepeats(name, sweeps), story: [] };
 }
 
-/** The writes of one transaction have one response. */
-function listUndisturbed(name: string, { trace, jobs }: RetryRun): readonly PlacedSentence[] {
-  const own = jobs.filter(({ job }) => job === name);
-  const lostNs = new Set(own.flatMap(({ injections }) => injections.map(({ lost }) => lost?.doneNs)));
-  const effects = own.flatMap(({ attempts }) => attempts.flatMap((span) => effectsOf(trace, span)));
-  const kept = [...Map.groupBy(effects, ({ key }) => key).values()].filter((alike) => !alike.some(({ doneNs }) => lostNs.has(doneNs)));
-  return kept.map(([effect]) => describeEffect(trace, effect!));
-}
-
-function describeEffect(trace: Trace, { name, lines }: Action): PlacedSentence {
+function describeEffect({ trace, effect: { name, lines } }: TracedEffect): PlacedSentence {
   return { message: translateText(translatableText('{0}', name)), place: ownLineOf(trace, lines) };
 }
 
@@ -134,7 +125,9 @@ function sentenceOf({ message, place }: PlacedSentence): PlacedSentence {
 }
 
 /** Each effect once, although several tests can run the job. */
-function listRepeats(name: string, { trace, jobs }: RetryRun): readonly PlacedSentence[] {
-  const repeats = jobs.filter(({ job }) => job === name).flatMap(({ attempts }) => findRepeats(trace, attempts));
-  return Array.from(Map.groupBy(repeats, ({ effect }) => effect.key).values(), ([first]) => describeEffect(trace, first!.effect));
+function listRepeats(name: string, traces: readonly Trace[]): readonly PlacedSentence[] {
+  const repeats = traces.flatMap((trace) =>
+    jobsOfKind(trace, name).flatMap(({ attempts }) => findRepeats(trace, attempts).map(({ effect }) => ({ trace, effect }))),
+  );
+  return Array.from(Map.groupBy(repeats, ({ effect }) => effect.key).values(), ([first]) => describeEffect(first!));
 }

@@ -1,7 +1,7 @@
 // What the description of a library says about its sends, its deliveries and the rest of a call.
 
-import type { Retries } from '../../../model/schedule/retries.ts';
 import type { HandoffKind } from '../../../model/kinds/handoffKinds.ts';
+import type { Retries } from '../../../model/schedule/retries.ts';
 
 export interface LibraryTraits {
   /** As users call it. */

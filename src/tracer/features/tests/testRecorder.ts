@@ -1,6 +1,5 @@
 // Records the start and the end of tests as activities.
 
-import { findInjector } from '../../sources/injector.ts';
 import { titleSeparator } from '../../../model/testRunners.ts';
 import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
@@ -14,6 +13,7 @@ import type { Activity } from '../../recording/activity.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { ErrorSites } from '../../resources/errorSites.ts';
 import type { Tracer } from '../../sources/feature.ts';
+import { findInjector } from '../../sources/injector.ts';
 import type { RecordedResources } from '../../tasks/asyncResources.ts';
 import { claim } from '../../tasks/currentActivity.ts';
 import type { ExpectedErrors } from './expectedErrors.ts';

@@ -8,7 +8,11 @@ import type { Library } from '../library.ts';
 import type { Sent } from '../sent.ts';
 
 interface Job {
-  readonly queue: { readonly name: string; readonly keyPrefix: string; readonly settings: { readonly maxStalledCount: number; readonly stalledInterval: number } };
+  readonly queue: {
+    readonly name: string;
+    readonly keyPrefix: string;
+    readonly settings: { readonly maxStalledCount: number; readonly stalledInterval: number };
+  };
   readonly id: string | number;
   readonly name: string;
   readonly timestamp: number;
