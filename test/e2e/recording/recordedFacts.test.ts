@@ -58,6 +58,7 @@ const alone = {
   'resource-exhausted/unreadOutput.ts': ['unreadOutput'],
   'out-of-memory/worker.mjs': ['workerOutOfMemory'],
   'never-settled/fakeTimers.mjs': ['foreignTimer'],
+  'repeated-job/example.ts': ['idempotencyKey'],
 };
 
 const inOtherFacts = [

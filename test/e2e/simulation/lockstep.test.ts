@@ -78,7 +78,7 @@ it.each([
   [['--faults=crsh'], 'did you mean crash?'],
   [['--faults=all', '--expect=one leader'], 'expected a form such as "at most one role=leader"'],
   [['--faults=all', '--fail-on=invariant'], '--fail-on invariant needs --expect or --invariants'],
-  [['--start=node a.js'], '--start needs --duplicate, --step, or --faults'],
+  [['--start=node a.js'], '--start needs --duplicate, --retry, --step, or --faults'],
 ])('explore %j is refused', async (options, message) => {
   const { code, stderr } = await runCliHere(makeFolder(), 'explore', ...options, 'app.js');
   expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
