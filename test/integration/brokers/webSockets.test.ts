@@ -48,8 +48,8 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
   );
 
   it('the report of a run sums up the messages of a socket, instead of naming the slowest', async () => {
-    const { trace, file } = await recordProgram('socketListeners.mjs', 'full');
-    expect(flowLines(trace, file, { colors: noColors, width: Number.POSITIVE_INFINITY, showPath: String })[0]).toMatch(
+    const { trace } = await recordProgram('socketListeners.mjs', 'full');
+    expect(flowLines(trace, { colors: noColors, width: Number.POSITIVE_INFINITY, showPath: String })[0]).toMatch(
       /of the total time of 2 socket events WS \/\w+ went into/,
     );
   });
