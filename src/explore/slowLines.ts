@@ -13,7 +13,7 @@ const max = { plans: 12, stepsOfLine: 8, commands: 1000 };
 /** Longer delays would let common timeouts expire. */
 const delayMs = { min: 300, max: 1200 };
 
-/** Commands that conflict with those of another connection come first. */
+/** The plans that delay a command with a conflict on another connection come first. */
 export function planSlowLines(baseline: Schedule): Plan[] {
   const lines = [...slowCommands(baseline), ...baseline.threads.flatMap(slowOperations)];
   return lines.slice(0, max.plans).map((delays) => planOf(baseline.seed, delays));

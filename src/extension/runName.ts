@@ -14,7 +14,7 @@ const randomPart = /-[\da-f]{6}(?=-(?:failing|passing|duplicated|retried(?:-\d+)
 /** Of the trace of a run whose requests were duplicated. */
 export const duplicatedEnding = '-duplicated.ctrace';
 
-/** Of the trace of a job that is unsafe to run twice. Those of further jobs have a number before the extension. */
+/** Ends the name of an unsafe job's trace. The traces of further jobs have a number before the extension. */
 export const retriedEnding = '-retried.ctrace';
 
 export function nameOfProgram(program: Program): string {

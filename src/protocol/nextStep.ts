@@ -6,7 +6,7 @@ import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 export type Detail = 'profile' | 'deep' | 'include' | 'instances' | 'values' | 'variables';
 
 type Action =
-  /** `options`: those of `run` that add the detail. */
+  /** With these `options`, `run` records the detail. */
   | { readonly kind: 'record'; readonly detail: Detail; readonly options: readonly string[] }
   | { readonly kind: 'explore' | 'retry' }
   | { readonly kind: 'history' | 'whyLine'; readonly location: SourceLocation }

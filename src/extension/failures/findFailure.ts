@@ -75,7 +75,7 @@ async function searchTestFile(dependencies: SearchDependencies, file: vscode.Uri
   if (program !== undefined) await repetitions[search](dependencies, program);
 }
 
-/** That of the run in the panel, if its command names this file. */
+/** Returns the overview of the run in the panel, if its command names this file. */
 async function overviewOfFile(file: vscode.Uri, { panel, traces }: RunDependencies): Promise<Overview | null> {
   const { trace } = panel;
   const program = programOfTrace(trace);

@@ -5,14 +5,12 @@ import type { DuplicationReport } from '../../model/schedule/duplicationReport.t
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { duplicationDetails, duplicationHeadline } from '../../report/duplicateSearch.ts';
 import type { Line } from '../../report/reportLines.ts';
-import { mayRun, prepareLauncher, searchAlone } from '../explore/launchSearch.ts';
 import type { Link, ResultContent } from '../explore/resultPage.ts';
 import type { SearchDependencies } from '../explore/resultView.ts';
 import type { Program } from '../program.ts';
 import { runCommand } from '../runCommand.ts';
 import { duplicatedEnding, nameOfProgram } from '../runName.ts';
-import { confirmRepetition, type Repetition } from './confirmRepetition.ts';
-import { launchRepetition, linkToPlace, showRun } from './launchRepetition.ts';
+import { linkToPlace, type RepetitionLaunch, runRepetition, showRun } from './launchRepetition.ts';
 
 /** The JSON of the command line. */
 interface ReportWithRaces extends DuplicationReport {
@@ -25,24 +23,21 @@ export async function duplicateRequests(
   program: Program,
   proposedHosts: readonly string[] = [],
 ): Promise<void> {
-  const allowedHosts = mayRun() ? await confirmRepetition(program, repetitionOf(program), proposedHosts) : null;
-  if (allowedHosts === null) return;
-  const launcher = await prepareLauncher(program, dependencies.context);
-  if (launcher === null) return;
+  const result = await runRepetition<ReportWithRaces>(dependencies, program, repetitionOf(program), proposedHosts);
+  if (result === null) return;
 
-  const progress = vscode.l10n.t('duplicating requests. Cancel stops the program and shows the result.');
-  const launch = { flag: '--duplicate', ending: duplicatedEnding, progress, allowedHosts } as const;
-  const report = await searchAlone(() => launchRepetition<ReportWithRaces>(launcher, launch, dependencies));
-  if (report === null) return;
-
+  const { report, allowedHosts } = result;
   const again = { label: vscode.l10n.t('Duplicate Again…'), follow: () => duplicateRequests(dependencies, program, allowedHosts) };
   await dependencies.resultView.show(program, contentOf(report, again));
   void runCommand('refreshRuns');
   await showRun(program, report.trace, 'read-await-write', dependencies);
 }
 
-function repetitionOf(program: Program): Repetition {
+function repetitionOf(program: Program): RepetitionLaunch {
   return {
+    flag: '--duplicate',
+    ending: duplicatedEnding,
+    progress: vscode.l10n.t('duplicating requests. Cancel stops the program and shows the result.'),
     question: vscode.l10n.t('Run {0} and send each request that may write data three times?', nameOfProgram(program)),
     start: vscode.l10n.t('Duplicate Requests'),
     effect: vscode.l10n.t(

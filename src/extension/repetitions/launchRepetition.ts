@@ -8,7 +8,16 @@ import { withCancelableProgress } from '../cancelableProgress.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import { markAsOwnRun } from '../editor/traceSources.ts';
-import { type Launcher, launchCommand, newPaths, programArguments, readReport } from '../explore/launchSearch.ts';
+import {
+  type Launcher,
+  launchCommand,
+  mayRun,
+  newPaths,
+  prepareLauncher,
+  programArguments,
+  readReport,
+  searchAlone,
+} from '../explore/launchSearch.ts';
 import { resetOptions } from '../explore/realServers.ts';
 import type { Link } from '../explore/resultPage.ts';
 import type { SearchDependencies } from '../explore/resultView.ts';
@@ -17,19 +26,36 @@ import type { Program } from '../program.ts';
 import { endCopies, type RunDependencies } from '../runs/startRun.ts';
 import { watchFindings } from '../runs/watchFindings.ts';
 import { readSettings } from '../settings.ts';
+import { confirmRepetition, type Repetition } from './confirmRepetition.ts';
 
-export interface RepetitionLaunch {
+export interface RepetitionLaunch extends Repetition {
   readonly flag: '--duplicate' | '--retry';
-  /** Of the name of its trace. */
+  /** The end of the trace's file name. */
   readonly ending: string;
   readonly progress: string;
-  readonly allowedHosts: readonly string[];
+}
+
+/** Asks the user, and then runs the search. Resolves to null if the user declines, or if it has no result. */
+export async function runRepetition<Report>(
+  dependencies: SearchDependencies,
+  program: Program,
+  launch: RepetitionLaunch,
+  proposedHosts: readonly string[],
+): Promise<{ readonly report: Report; readonly allowedHosts: readonly string[] } | null> {
+  const allowedHosts = mayRun() ? await confirmRepetition(program, launch, proposedHosts) : null;
+  if (allowedHosts === null) return null;
+  const launcher = await prepareLauncher(program, dependencies.context);
+  if (launcher === null) return null;
+
+  const report = await searchAlone(() => launchRepetition<Report>(launcher, launch, allowedHosts, dependencies));
+  return report === null ? null : { report, allowedHosts };
 }
 
 /** Resolves to null if it was canceled before it had a result. @throws Error with the message of the command line */
-export async function launchRepetition<Report>(
+async function launchRepetition<Report>(
   launcher: Launcher,
-  { flag, ending, progress: message, allowedHosts }: RepetitionLaunch,
+  { flag, ending, progress: message }: RepetitionLaunch,
+  allowedHosts: readonly string[],
   { activeRuns, log }: RunDependencies,
 ): Promise<Report | null> {
   const { program } = launcher;

@@ -3,27 +3,19 @@
 import * as vscode from 'vscode';
 import { defaultRetryRuns, type RetryReport } from '../../model/schedule/retryReport.ts';
 import { retryParagraphs } from '../../report/retrySearch.ts';
-import { mayRun, prepareLauncher, searchAlone } from '../explore/launchSearch.ts';
 import type { Link } from '../explore/resultPage.ts';
 import type { SearchDependencies } from '../explore/resultView.ts';
 import type { Program } from '../program.ts';
 import { runCommand } from '../runCommand.ts';
 import { nameOfProgram, retriedEnding } from '../runName.ts';
-import { confirmRepetition, type Repetition } from './confirmRepetition.ts';
-import { launchRepetition, linkToPlace, showRun } from './launchRepetition.ts';
+import { linkToPlace, type RepetitionLaunch, runRepetition, showRun } from './launchRepetition.ts';
 
 /** This is not a command, so that no key, task or link can name a program for it. */
 export async function retryJobs(dependencies: SearchDependencies, program: Program, proposedHosts: readonly string[] = []): Promise<void> {
-  const allowedHosts = mayRun() ? await confirmRepetition(program, repetitionOf(program), proposedHosts) : null;
-  if (allowedHosts === null) return;
-  const launcher = await prepareLauncher(program, dependencies.context);
-  if (launcher === null) return;
+  const result = await runRepetition<RetryReport>(dependencies, program, repetitionOf(program), proposedHosts);
+  if (result === null) return;
 
-  const progress = vscode.l10n.t('running jobs twice. Cancel shows what is known by then.');
-  const launch = { flag: '--retry', ending: retriedEnding, progress, allowedHosts } as const;
-  const report = await searchAlone(() => launchRepetition<RetryReport>(launcher, launch, dependencies));
-  if (report === null) return;
-
+  const { report, allowedHosts } = result;
   const attempts = report.jobs.flatMap(({ name, trace }): Link[] => {
     const follow = (): Promise<void> => showRun(program, trace!, 'repeated-job', dependencies);
     return trace === undefined ? [] : [{ label: vscode.l10n.t('Show the Attempts of {0}', name), follow }];
@@ -34,8 +26,11 @@ export async function retryJobs(dependencies: SearchDependencies, program: Progr
   await attempts[0]?.follow();
 }
 
-function repetitionOf(program: Program): Repetition {
+function repetitionOf(program: Program): RepetitionLaunch {
   return {
+    flag: '--retry',
+    ending: retriedEnding,
+    progress: vscode.l10n.t('running jobs twice. Cancel shows what is known by then.'),
     question: vscode.l10n.t('Run {0} up to {1} times, and let its jobs run again?', nameOfProgram(program), defaultRetryRuns),
     start: vscode.l10n.t('Run Jobs Twice'),
     effect: vscode.l10n.t(

@@ -721,7 +721,7 @@ const rows = {
   commandStack: { command: 'number', first: 'site', second: 'site', third: 'site', fourth: 'site' },
   /** The outgoing call that started at `callNs` has had an idempotency key. Both are keyed hashes. `request`: of its URL and body; 0 without a body. */
   idempotencyKey: { callNs: 'time', key: 'number', request: 'number' },
-  /** A step of `explore --retry` in an attempt of a job. `test` and `effect` are those of an `Injection`. */
+  /** A step of `explore --retry` in an attempt of a job. See `Injection` for `test` and `effect`. */
   injectionStep: { step: injectionSteps as typeof injectionSteps, activity: 'number', test: 'text', effect: 'text' },
 } as const;
 

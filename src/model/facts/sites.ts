@@ -133,7 +133,7 @@ const types = {
   usesBuffer: 'flag',
   /** Of a `lock`: its release ends all holds that the task has from this site, as the disposal of a `DisposableStack` does. */
   releasesAll: 'flag',
-  /** Of a `lock`: the variables and fields through which its job calls `resolve` or `reject`, separated by commas. */
+  /** For a `lock`, it lists the variables and fields through which its job calls `resolve` or `reject`, separated by commas. */
   settles: 'text',
 } as const;
 

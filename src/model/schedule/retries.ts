@@ -25,7 +25,7 @@ export interface Injection {
 
 /**
  * - `sweep`: all injections in turn, for one kind of job or for all. The `spared` effects keep their response.
- * - `single`: one injection. As in a sweep, the handler is called again at once, so the library sees one slow attempt.
+ * - `single`: one injection. As in a sweep, the handler is called again without a back-off, so the library sees one slow attempt.
  * - `confirm`: one injection, after which the library itself runs the job again.
  */
 export type RetryPlan =
@@ -45,7 +45,7 @@ export interface Retries {
 export interface InjectableJob {
   readonly kind: string;
   readonly retries: Retries;
-  /** That of the realm in which the library runs. */
+  /** The class `Promise` of the realm in which the library runs. */
   readonly promiseClass: PromiseConstructor;
   /** Each call is an attempt of its own in the trace. */
   callHandler(): Promise<unknown>;
