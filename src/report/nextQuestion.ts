@@ -12,8 +12,10 @@ import type { ValueLog } from '../analysis/values/valueLog.ts';
 import { innermostPackageOf } from '../model/packageName.ts';
 import { isInPackageFolder } from '../model/userCode.ts';
 import type { NextStep } from '../protocol/nextStep.ts';
+import { t } from '../text/translate.ts';
+import { hasFailed } from './headline.ts';
 
-type Problem = Pick<Finding, 'location' | 'related'> & { readonly rule?: string };
+type Problem = Pick<Finding, 'location' | 'related'> & Partial<Pick<Finding, 'rule' | 'severity'>>;
 
 /** Of a line of output. Its start is enough to find it. */
 const maxQuoted = 40;
@@ -26,7 +28,7 @@ export function askAboutValues(log: ValueLog, [first]: readonly Finding[], hasGr
     askAboutHang(log, first) ??
     askAboutProblem(log, first, 1) ??
     askAboutProblem(log, fact && { location: fact.location, related: [] }, 1) ??
-    askAboutOutput(log) ??
+    askAboutOutput(log, first === undefined && !hasFailed(log.trace)) ??
     askAboutProblem(log, first, 0)
   );
 }
@@ -55,16 +57,19 @@ function askAboutProblem(log: ValueLog, problem: Problem | undefined, minOrigins
   );
   if (!location) return null;
 
-  const isUntoldRace = problem.rule === 'read-await-write' && askWhy(log, { kind: 'line', ...location })?.origins[0]?.story === undefined;
+  const isReportedRace = problem.rule === 'read-await-write' && problem.severity !== 'information';
+  const isUntoldRace = isReportedRace && askWhy(log, { kind: 'line', ...location })?.origins[0]?.story === undefined;
   return isUntoldRace ? { kind: 'steps' } : { kind: 'whyLine', location };
 }
 
-function askAboutOutput(log: ValueLog): NextStep | null {
+/** `hasPassed`: the problem for which the values were recorded may not have occurred again. */
+function askAboutOutput(log: ValueLog, hasPassed: boolean): NextStep | null {
+  const reason = hasPassed && { reason: t('This run has not failed. If its last output is wrong, ask where that came from.') };
   const { events, strings } = log.trace;
   for (let event = events.count - 1; event >= 0; event--) {
     const text = isOutput(log.trace, event) ? /[^\s\p{C}-][^\p{C}]*/u.exec(strings[events.name[event]])?.[0] : undefined;
     if (text !== undefined && rowBehind(log, event) >= 0)
-      return { kind: 'whyOutput', text: [...text].slice(0, maxQuoted).join('').trimEnd() };
+      return { kind: 'whyOutput', text: [...text].slice(0, maxQuoted).join('').trimEnd(), ...reason };
   }
   return null;
 }

@@ -127,8 +127,8 @@ function placeOfRace(findings: readonly Finding[]): SourceLocation | null {
 /** For concurrent calls that have used the same data at a line. */
 function stepForMeeting(trace: Trace, evidence: Evidence, location: SourceLocation): NextStep {
   if (canSearch(trace, evidence)) return { kind: 'explore' };
-  // A variable has a history only in a trace with values.
-  const hasHistory = historiesAtLine(trace, (each) => isSameLine(each, location)).count > 0;
+  // The history of a field has no values.
+  const hasHistory = historiesAtLine(trace, (each) => isSameLine(each, location)).things.some(({ kind }) => kind !== 'field');
   return hasHistory ? { kind: 'history', location } : record('variables');
 }
 

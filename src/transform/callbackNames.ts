@@ -47,7 +47,7 @@ function calleeOfOnlyStatement(callback: Node): Node | undefined {
 }
 
 /** Of the innermost function around a node that has a name. O(log functions + depth). */
-function enclosingName({ start }: Node, { tree, source }: Walk): string | undefined {
+export function enclosingName({ start }: Node, { tree, source }: Walk): string | undefined {
   const functions = tree.all('Function');
   let path = functions[countBefore(functions.length, (at) => functions[at]!.node.start <= start) - 1];
   for (; path !== undefined; path = path.owner) {

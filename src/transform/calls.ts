@@ -6,6 +6,7 @@ import { debugProbe } from '../model/source/probeSyntax.ts';
 import { aggregateModes } from '../model/vocabulary.ts';
 import { addAwaitedEvent } from './awaitedEvents.ts';
 import { factsOfReaction, factsOfTimer } from './callbackNames.ts';
+import { factsOfForwarding } from './forwardedPromises.ts';
 import { planListenerProbe } from './listeners.ts';
 import { isInEndlessLoop } from './loops.ts';
 import { calleeName, lastSegment, type NamedPart } from './names.ts';
@@ -38,6 +39,7 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
           ...factsOfChain(node, callee, walk),
           ...factsOfCallback(node, callee, walk),
           ...factsOfWait(node, callee.builtin, walk),
+          ...((callee.builtin === 'Promise' || callee.builtin === 'then') && factsOfForwarding(node, walk.tree)),
         }),
         scope,
         walk,

@@ -32,7 +32,7 @@ import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
 import { createMayProbe } from './probePlaces.ts';
 import { findResultFacts } from './results/resultFacts.ts';
-import { addAccessProbes } from './sharedState/accessProbes.ts';
+import { addAccessProbes, addFieldProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
 import { StatementProbes } from './sharedState/statementProbes.ts';
@@ -110,6 +110,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   const flows = optional('the shared state and the async contexts', () => findFlows(walk));
   if (flows !== undefined) {
     optional('the shared state', () => addAccessProbes(flows, walk));
+    optional('the uses of fields', () => addFieldProbes(flows, walk));
     optional('the async contexts', () => addContextProbes(flows, walk));
   }
   optional('the locks', () => planLockProbes(walk));

@@ -1,6 +1,7 @@
 // Lists what the work of a caller has done outside of the process: its commands, outgoing calls and writes of files.
 
 import { activityCode } from '../../model/codes.ts';
+import { opensFile } from '../../model/kinds/thingKinds.ts';
 import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
@@ -37,7 +38,7 @@ const commandsBySpan = oncePerTrace((trace) => new Map(commandsOf(trace).map((co
 const committed = oncePerTrace((trace) => new Set(connectionsOf(trace).flatMap((commands) => [...findCommits(trace, commands).keys()])));
 const writtenFiles = oncePerTrace((trace) =>
   Map.groupBy(
-    observationsOf(trace, 'fileOpened').filter(({ mode }) => mode !== 'read'),
+    observationsOf(trace, 'fileOpened').filter(({ mode }) => mode !== 'read' && opensFile(mode)),
     ({ task }) => task,
   ),
 );

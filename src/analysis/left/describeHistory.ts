@@ -12,6 +12,7 @@ import { eventOn, programOf } from '../things/describeThing.ts';
 import { overlapsOf } from '../things/files.ts';
 import { type HistoryEntry, stepOf, type Thing } from '../things/thing.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
+import { fieldHistoriesAtLine } from './fieldHistory.ts';
 import { type Histories, type HistoryStep, withoutMiddle } from './history.ts';
 import { commandHistoriesAtLine } from './tableHistory.ts';
 import { thingsAtLine } from './thingsAtLine.ts';
@@ -21,11 +22,13 @@ const maxThings = 5;
 export function historiesAtLine(trace: Trace, isLine: (location: SourceLocation) => boolean): Histories {
   const { things, count } = thingsAtLine(trace, isLine, maxThings);
   const ofCommands = commandHistoriesAtLine(trace, isLine, maxThings);
+  const ofFields = fieldHistoriesAtLine(trace, isLine, maxThings);
   return {
-    count: count + ofCommands.count,
+    count: count + ofCommands.count + ofFields.count,
     things: [
       ...ofCommands.things,
       ...things.map((thing) => ({ kind: thing.kind, title: titles[thing.kind](thing, trace), steps: describeSteps(trace, thing) })),
+      ...ofFields.things,
     ].slice(0, maxThings),
   };
 }
@@ -75,6 +78,8 @@ const modeTexts: Readonly<Record<FileMode, TranslatableText>> = {
   append: translatableText('opened to append'),
   update: translatableText('opened to write'),
   rename: translatableText('replaced by another file'),
+  remove: translatableText('its removal began'),
+  list: translatableText('its entries were requested'),
 };
 
 function sized(text: TranslatableText, { amount }: HistoryEntry): TranslatableText {

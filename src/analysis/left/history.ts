@@ -13,7 +13,7 @@ export interface Histories {
 }
 
 export interface History {
-  readonly kind: ThingKind;
+  readonly kind: ThingKind | 'field';
   readonly title: TranslatableText;
   /** The first and the last ones. */
   readonly steps: readonly HistoryStep[];

@@ -1,10 +1,11 @@
-// Finds the changes of rows, keys, files and streams that no cause orders with a use by the failing call, or with each other.
+// Finds the changes of rows, keys, files, streams and fields that no cause orders with a use by the failing call, or with each other.
 //
 //     failing call    ── read ─────────────── write ── fails
 //     other calls   write ──────── write                          the last change before each use, and the first after a read
 //
 // An earlier change is hidden by the nearest one, so the search needs no window of time.
 
+import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -37,7 +38,7 @@ interface Pair {
 
 /** Only the last uses before a failure are compared with their neighbors. */
 const maxUses = 1000;
-const kindsWithData: ReadonlySet<Resource['kind']> = new Set(['table', 'key', 'file', 'stream']);
+const kindsWithData: ReadonlySet<Resource['kind']> = new Set(['table', 'key', 'file', 'stream', 'field']);
 
 export function findConflictingUses(trace: Trace, failure: Failure, max: number): readonly Fact[] {
   const own = lastUses(trace, (use) => use.startNs <= failure.endNs && isOwnUse(trace, failure, use));
@@ -47,13 +48,26 @@ export function findConflictingUses(trace: Trace, failure: Failure, max: number)
   const pairs = own.flatMap(({ resource, at, use }): readonly Pair[] => {
     const before = findNearestChange(trace, resource, at, -1);
     const since = before !== undefined && !isOwnUse(trace, failure, before) && { sinceNs: failure.startNs };
-    const after = use.verb === 'read' ? findNearestChange(trace, resource, at, 1) : undefined;
-    return [
+    const isKept = use.verb === 'read' || resource.kind === 'field';
+    const after = isKept ? findNearestChange(trace, resource, at, 1) : undefined;
+    const found: readonly Pair[] = [
       ...(after !== undefined && isInTime(after) ? [{ resource, earlier: use, later: after, other: after }] : []),
       ...(before === undefined ? [] : [{ resource, earlier: before, later: use, other: before, ...since }]),
     ];
+    return resource.kind === 'field' && use.verb === 'read' ? found.filter((pair) => isTellingRead(trace, failure, use, pair)) : found;
   });
   return describeFirst(trace, pairs, max);
+}
+
+/**
+ * Calls signal to each other through fields all the time. So a read counts only if its call has failed or still waits, or if the write
+ * came between two uses by that call.
+ */
+function isTellingRead(trace: Trace, failure: Failure, read: Use, { resource, other }: Pair): boolean {
+  const { kind, outcome } = trace.tasks;
+  const hasFailed = read.task === failure.task || (functionCodes.has(kind[read.task]) && outcome[read.task] !== outcomeCode.fulfilled);
+  if (hasFailed) return true;
+  return other.startNs < read.startNs && resource.uses.some(({ task, startNs }) => task === read.task && startNs < other.startNs);
 }
 
 /** For a run in which no call has failed: what concurrent calls have both written or locked. */

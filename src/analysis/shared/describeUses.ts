@@ -3,7 +3,7 @@
 import { servedCodes, siteCode, spanCode } from '../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
-import { baseName, nameOfSource, type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { baseName, factsAt, nameOfSource, type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { exactNameOf } from '../activities/exactName.ts';
 import { exactSourceOf } from '../attribution/commandCalls.ts';
@@ -22,10 +22,14 @@ const nouns: Readonly<Record<ResourceKind, (resource: Resource) => TranslatableT
   key: () => translatableText('the same key of Redis'),
   channel: () => translatableText('the same channel of Redis'),
   connection: ({ name }) => translatableText('the same connection to {0}', name),
-  file: ({ name }) => translatableText('the file {0}', baseName(name)),
+  file: ({ name, uses }) =>
+    uses.some(({ mode }) => mode === 'list')
+      ? translatableText('the folder {0}', baseName(name))
+      : translatableText('the file {0}', baseName(name)),
   stream: ({ name, location }) =>
     location === null ? translatableText('the same stream ({0})', name) : translatableText('the stream from {0}', shortLocation(location)),
   lock: ({ name }) => translatableText('the lock of {0}', name),
+  field: ({ name }) => translatableText('{0}', name),
 };
 
 /** As the object of a sentence about two of its uses. */
@@ -50,17 +54,23 @@ export function activityOfUse(trace: Trace, { command, task, startNs }: Use): Sp
 }
 
 /** `UPDATE stock`, or `a write`. */
-export function deedOf(trace: Trace, { command, verb, step }: Use): TranslatableText | string {
+export function deedOf(trace: Trace, { command, verb, step, mode, isOfFolder }: Use): TranslatableText | string {
   if (command !== undefined) return statementName(trace, command);
   if (verb === 'close') return `${step}()`;
+  if (isOfFolder) return translatableText('a removal of its folder');
+  if (mode === 'remove') return translatableText('a removal');
   if (verb === 'lock') return translatableText('a request');
   return verb === 'read' ? translatableText('a read') : translatableText('a write');
 }
 
-/** Its function. A site from a stack knows that, also if it is synchronous. */
-function functionOfUse(trace: Trace, { source, task }: Use): TextValue {
-  const ofStack = source !== 0 && trace.sources.kind[source] === siteCode.error ? nameOfSource(trace, source) : '';
-  return ofStack === '' && task < 0 ? translatableText('a package') : functionName(ofStack || nameOfTask(trace, task));
+/** The site of a field or from a stack knows its function, also if that is synchronous. Node.js uses files in callbacks of its own. */
+export function functionOfUse(trace: Trace, { source, task, startNs, mode }: Use): TextValue {
+  const kind = trace.sources.kind[source];
+  const ofStack = source !== 0 && kind === siteCode.error ? nameOfSource(trace, source) : '';
+  const ofField = kind === siteCode.access ? factsAt(trace, source).caller : undefined;
+  const ofFile = mode === undefined ? '' : nearestUserCode(trace, task, startNs).name;
+  const name = ofField || ofStack || ofFile;
+  return name === '' && task < 0 ? translatableText('a package') : functionName(name || nameOfTask(trace, task));
 }
 
 /** `UPDATE stock by reserve in POST /orders at stock.ts:7 (rows affected: 0)` */

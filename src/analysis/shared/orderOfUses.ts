@@ -5,10 +5,11 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import { unknownHash } from '../../model/trace/commandContent.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import { taskEnd } from '../../model/trace/taskHistory.ts';
+import { taskEnd, waitAt } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { endOfActivity } from '../activities/endOfActivity.ts';
+import { descendsFrom } from '../ancestors.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
 import { hasFailed } from '../attribution/commandFacts.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
@@ -75,9 +76,24 @@ function haveReturnedSameRow(trace: Trace, a: Command, b: Command): boolean {
  */
 export function areUnordered(trace: Trace, resource: Resource, earlier: Use, later: Use, sinceNs: Nanoseconds = later.startNs): boolean {
   if (earlier.task < 0 || later.task < 0 || earlier.task === later.task) return false;
+  if (resource.kind === 'field' && isBetweenSteps(trace, earlier, later)) return true;
   if (timeOfWork(trace, earlier, later).toNs <= Math.min(sinceNs, timeOfWork(trace, later, earlier).fromNs)) return false;
   const start = startOf(trace, later);
   return !hasSeenChange(trace, resource, earlier, later) && endsOf(trace, earlier).every((end) => isUnorderedWith(trace, end, start));
+}
+
+/**
+ * Whether the call of `earlier` was suspended at `later`, and did not wait for it. In `Promise.all([load(a), load(b)])`, the program
+ * orders the first steps of both calls, but not the rest of them.
+ */
+function isBetweenSteps(trace: Trace, earlier: Use, later: Use): boolean {
+  const wait = waitAt(trace, earlier.task, later.startNs);
+  if (wait < 0 || trace.waits.startNs.at(wait) > later.startNs || descendsFrom(trace, later.task, earlier.task)) return false;
+  const resumedNs = trace.waits.endNs.at(wait);
+  const [earlierPoint, laterPoint] = [earlier, later].map(({ task, startNs }) => pointOfTask(trace, task, startNs));
+  // Causes order whole callbacks, so they say nothing about two calls that one callback has started.
+  const isOneCallback = earlierPoint?.block === laterPoint?.block;
+  return isOneCallback || !(resumedNs >= 0) || isUnorderedWith(trace, laterPoint, pointOfTask(trace, earlier.task, resumedNs));
 }
 
 /** True only if the trace shows that no cause leads from one point to a later one. */

@@ -1,15 +1,16 @@
-// The one list of what the calls of a run share: rows, keys, channels, connections, files, streams and locks.
+// The one list of what the calls of a run share: rows, keys, channels, connections, files, streams, locks and fields.
 
 import type { ThingStep } from '../../model/kinds/thingKinds.ts';
 import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { filesOf } from '../things/files.ts';
 import { recordedThingsOf } from '../things/recordedThings.ts';
 import type { HistoryEntry, Thing } from '../things/thing.ts';
 import type { Lock } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
 import { connectionResourcesOf, dataResourcesOf } from './commandResources.ts';
+import { fieldResourcesOf } from './fieldResources.ts';
+import { fileResourcesOf } from './fileResources.ts';
 import type { Resource, Use, Verb } from './resource.ts';
 
 /** A stream keeps the order of its writes, so two of them don't conflict. */
@@ -19,25 +20,21 @@ const streamVerbs: Readonly<Partial<Record<ThingStep, Verb>>> = { write: 'append
 export const resourcesOf: (trace: Trace) => readonly Resource[] = oncePerTrace((trace) => [
   ...dataResourcesOf(trace),
   ...connectionResourcesOf(trace),
-  ...filesOf(trace).map((file) => resourceOfThing(trace, 'file', file, fileVerbOf)),
-  ...recordedThingsOf(trace).flatMap((thing) => (thing.kind === 'stream' ? resourceOfThing(trace, 'stream', thing, streamVerbOf) : [])),
+  ...fileResourcesOf(trace),
+  ...recordedThingsOf(trace).flatMap((thing) => (thing.kind === 'stream' ? resourceOfStream(trace, thing) : [])),
   ...locksOf(trace).flatMap((lock) => resourceOfLock(trace, lock) ?? []),
+  ...fieldResourcesOf(trace),
 ]);
 
-function resourceOfThing(trace: Trace, kind: 'file' | 'stream', thing: Thing, verbOf: (step: HistoryEntry) => Verb | undefined): Resource {
-  const uses = thing.steps.flatMap((step): readonly Use[] => {
+function resourceOfStream(trace: Trace, { name, location, steps }: Thing): Resource {
+  const uses = steps.flatMap((step): readonly Use[] => {
     const { task, source, timeNs } = step;
-    const verb = task < 0 ? undefined : verbOf(step);
+    const verb = task < 0 ? undefined : streamVerbOf(step);
     return verb === undefined
       ? []
       : [{ verb, thread: trace.tasks.thread[task], task, source, startNs: timeNs, endNs: timeNs, step: step.step }];
   });
-  return { kind, name: thing.name, location: kind === 'stream' ? thing.location : null, uses };
-}
-
-function fileVerbOf({ step, detail }: HistoryEntry): Verb | undefined {
-  if (step !== 'open') return undefined;
-  return detail === 'read' || detail === 'append' ? detail : 'write';
+  return { kind: 'stream', name, location, uses };
 }
 
 /** Node.js itself ends and destroys each stream that is done. Those steps have no line. */

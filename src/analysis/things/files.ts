@@ -7,6 +7,7 @@
 
 import { markCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { opensFile } from '../../model/kinds/thingKinds.ts';
 import { machineOf } from '../../model/trace/runs.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -68,11 +69,12 @@ export const overlapsOf: (trace: Trace) => readonly Overlap[] = oncePerTrace((tr
   filesOf(trace).flatMap((file) => {
     if (!file.steps.every(({ task }) => task < 0 || threadHas(trace, trace.tasks.thread[task], 'all records'))) return [];
     // A close does not say which of several ways to write it ends.
-    if (file.steps.some(({ step, detail }) => step === 'open' && detail !== 'read' && detail !== 'replace')) return [];
+    const steps = file.steps.filter(({ detail }) => opensFile(detail));
+    if (steps.some(({ step, detail }) => step === 'open' && detail !== 'read' && detail !== 'replace')) return [];
     const found: Overlap[] = [];
     const opens = { read: [] as HistoryEntry[], write: [] as HistoryEntry[] };
     let closed: HistoryEntry[] = [];
-    for (const step of file.steps) {
+    for (const step of steps) {
       if (step.step === 'open') {
         opens[step.detail === 'read' ? 'read' : 'write'].push(step);
         closed = [];

@@ -6,6 +6,7 @@ import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { anyRunReachesEnd } from '../traceEnd.ts';
 import { addCellLocks } from './addCellLocks.ts';
+import { addForwardedPromises } from './addForwardedPromises.ts';
 import { addDelegations, addPresumedWaiters } from './addGenerators.ts';
 import { addLocks } from './addLocks.ts';
 import { addRemoteCalls } from './addRemoteCalls.ts';
@@ -26,6 +27,7 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
   addDelegations(trace, graph);
   addLocks(trace, graph);
   addSettlingJobs(trace, graph);
+  addForwardedPromises(trace, graph);
   addCellLocks(trace, graph);
   addThreads(trace, graph);
   addUnreadPipes(trace, graph);

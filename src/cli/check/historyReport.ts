@@ -9,7 +9,6 @@ import { commandsByTable } from '../../analysis/services/tables.ts';
 import { valueLogOf } from '../../analysis/values/valueLog.ts';
 import { writersOf } from '../../analysis/values/writers.ts';
 import { UsageError } from '../../host/options/usageError.ts';
-import type { ThingKind } from '../../model/kinds/thingKinds.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { translateText } from '../../text/translate.ts';
@@ -22,7 +21,7 @@ export interface HistoryReport {
   /** Includes the things that are not listed. */
   readonly count: number;
   readonly things: readonly {
-    readonly kind: ThingKind | 'object';
+    readonly kind: History['kind'] | 'object';
     readonly title: string;
     readonly steps: readonly { readonly timeNs: number; readonly message: string; readonly place: SourceLocation | null }[];
   }[];
@@ -55,7 +54,7 @@ type History = Histories['things'][number];
 interface Listed {
   readonly count: number;
   readonly things: readonly {
-    readonly kind: ThingKind | 'object';
+    readonly kind: History['kind'] | 'object';
     readonly title: History['title'];
     readonly steps: readonly Pick<History['steps'][number], 'timeNs' | 'message' | 'location'>[];
   }[];
@@ -88,6 +87,6 @@ function historiesOfLine(trace: Trace, target: string): Listed {
   const objects = objectsOfLine(trace, name, line);
   if (histories.count + objects.count > 0)
     return { things: [...histories.things, ...objects.things], count: histories.count + objects.count };
-  const kinds = 'a timer, stream, file, child process, lock or table';
+  const kinds = 'a timer, stream, file, child process, lock, table or shared field';
   throw new UsageError(printable(`found no resource at ${target}; expected a line that created or used ${kinds}, at level full`));
 }

@@ -723,6 +723,8 @@ const rows = {
   idempotencyKey: { callNs: 'time', key: 'number', request: 'number' },
   /** A step of `explore --retry` in an attempt of a job. See `Injection` for `test` and `effect`. */
   injectionStep: { step: injectionSteps as typeof injectionSteps, activity: 'number', test: 'text', effect: 'text' },
+  /** The site has used a variable, a field or an entry of a map. `place` identifies that within the thread. Repeated uses can be missing. */
+  fieldUsed: { place: 'number', isWrite: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -83,7 +83,7 @@ const types = {
   callback: 'text',
   /** Of a callback, or of a call with a `named callback`: the function that gets it, as it is written, such as `items.filter`. */
   passedTo: 'text',
-  /** Of a `destructured` call: the async function that contains it. Of a `then`, `catch` or `finally`: the function that does. */
+  /** Of a `destructured` call: the async function that contains it. Of a `then`, `catch`, `finally` or use of a field: the function that does. */
   caller: 'text',
   /** Of a call: it is Node's promised timer, or its function catches all errors. `pause` is also the wait in a function such as `sleep`. */
   role: ['pause', 'catches errors'] as readonly ['pause', 'catches errors'],
@@ -135,6 +135,8 @@ const types = {
   releasesAll: 'flag',
   /** For a `lock`, it lists the variables and fields through which its job calls `resolve` or `reject`, separated by commas. */
   settles: 'text',
+  /** A `new Promise` and a `then` in one file have the same number if only that `then` can settle that promise. */
+  forwarding: 'number',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -47,8 +47,13 @@ export const bridgeSides = ['reader', 'writer'] as const;
 export type BridgeSide = (typeof bridgeSides)[number];
 
 /** `replace`: it is truncated. `update`: it is written in place. `rename`: another file takes its name, or is copied to it. */
-export const fileModes = ['read', 'replace', 'append', 'update', 'rename'] as const;
+export const fileModes = ['read', 'replace', 'append', 'update', 'rename', 'remove', 'list'] as const;
 export type FileMode = (typeof fileModes)[number];
+
+/** False for the modes that only use a path, which can be that of a folder. */
+export function opensFile(mode: string): boolean {
+  return mode !== 'remove' && mode !== 'list';
+}
 
 /** What can still settle a promise. `object`: any other part of the heap. */
 export const holderKinds = ['nothing', 'listener', 'timer', 'object', 'unknown'] as const;

@@ -60,10 +60,14 @@ function observeFiles({ recorder, resources }: Tracer): void {
   around(binding, 'writeFileUtf8', (_self, args) => accessing(args[0], writeModeOf(args[2])));
   around(binding, 'copyFile', (_self, args) => (args[3] === undefined ? accessing(args[1], 'rename') : undefined));
   around(binding, 'rename', (_self, args) => {
+    accessing(args[0], 'remove');
     if (args[2] !== undefined && !fileExists(args[0])) return undefined;
     const onDone = accessing(args[1], 'rename');
     return args[2] === undefined || !onDone ? onDone : () => onCompletion(resources, () => fileExists(args[0]) || onDone());
   });
+  // These calls have no data, so their ends get no marks.
+  for (const name of ['unlink', 'rmdir', 'rmSync']) around(binding, name, (_self, args) => void accessing(args[0], 'remove'));
+  around(binding, 'readdir', (_self, args) => void accessing(args[0], 'list'));
   followFileJobs('the file system', binding);
   const runsJob = (purpose: number, path: unknown, mode: FileMode): ReturnType<OnCall> => {
     const onDone = accessing(path, mode);

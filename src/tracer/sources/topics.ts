@@ -157,7 +157,7 @@ export interface Events {
   cloned: [options: unknown];
   portMoved: [original: object, copy: object];
 
-  /** A call opens a file, reads or writes a whole one, or renames one to this absolute path. A listener returns true to learn of the end. */
+  /** A call opens a file, reads or writes a whole one, renames one to this absolute path, removes it, or lists it. A listener returns true to learn of the end. */
   fileAccessing: [path: string, mode: FileMode];
   /** The file is being closed, or the call has succeeded. */
   fileAccessed: [path: string, mode: FileMode];

@@ -2,16 +2,20 @@
 //
 //             const old = a.total; await save(); a.total = old + 1;
 //   var t=N(site);                                              t&&W(site,[kind,firstSite,t,value,scope,[a],["total"]])
+//
+// The uses that fieldUses.ts selects only get a record: `A(site)&&B(site,[isWrite,isEntry,scope,[a],["total"]])`.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { accessKinds } from '../../model/kinds/accessKinds.ts';
 import { debugProbe } from '../../model/source/probeSyntax.ts';
+import { enclosingName } from '../callbackNames.ts';
 import { memberOperand, operandOf } from '../operands.ts';
 import { closest, consumerOf, type Path, statementOf } from '../paths.ts';
 import { scopeOf } from '../scopes.ts';
 import { is, isFunction } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 import { type Access, isCall, type Write } from './accesses.ts';
+import { findFieldUses } from './fieldUses.ts';
 import { findHazards } from './findHazards.ts';
 import { calledAs, type Flow, lastNameOfNode, qualifiedCallee, suspends } from './flows.ts';
 import { describeExpression, placeOperands } from './places.ts';
@@ -36,8 +40,25 @@ export function addAccessProbes(flows: readonly Flow[], walk: Walk): void {
     const stamp = since && addStamp(kind === 'use' && !suspends(since) ? 'after' : 'before', since, firstSite, walk);
     const text = `${walk.probes.open('W', '\0')}[${accessKinds.indexOf(kind)},\0,${stamp ?? 0},${valueOperand(access) ?? '[]'},${scope},${place}])`;
     const sites = scope.includes('\0') ? [site, firstSite, fileSite] : [site, firstSite];
-    if (stamp === undefined) addReport(hazard, { text: `${stampProbe(walk)}&&${text}`, sites: [site, ...sites] }, walk);
-    else addReport(hazard, { text: `typeof ${stamp}=="number"&&${stamp}&&${text}`, sites }, walk);
+    const guard =
+      stamp === undefined ? { text: stampProbe(walk), sites: [site] } : { text: `typeof ${stamp}=="number"&&${stamp}`, sites: [] };
+    addReport(access, kind !== 'use', { text: `${guard.text}&&${text}`, sites: [...guard.sites, ...sites] }, walk);
+  }
+}
+
+export function addFieldProbes(flows: readonly Flow[], walk: Walk): void {
+  if (walk.isDebugged) return;
+  let fileSite: number | undefined;
+  for (const { access, subject, isWrite } of findFieldUses(flows)) {
+    const place = placeOperands(access);
+    const scope = place && scopeOperand(access, walk);
+    if (scope === undefined) continue;
+    const name = describeExpression(subject) + (isCall(access) ? '[…]' : '');
+    const caller = enclosingName(access.path.node, walk);
+    const site = walk.edits.site('access', name, access.path.node, caller === undefined ? {} : { caller });
+    fileSite ??= site;
+    const text = `${G}.A(\0)&&${G}.B(\0,[${Number(isWrite)},${Number(isCall(access))},${scope},${place}])`;
+    addReport(access, isWrite, { text, sites: scope.includes('\0') ? [site, site, fileSite] : [site, site] }, walk);
   }
 }
 
@@ -70,12 +91,12 @@ function stampProbe({ isDebugged }: Walk): string {
   return isDebugged ? debugProbe('N', ['\0']) : `${G}.N(\0)`;
 }
 
-function addReport({ kind, access: { path } }: Hazard, probe: Code, { statements }: Walk): void {
+function addReport({ path }: Access, isWrite: boolean, probe: Code, { statements }: Walk): void {
   const statement = statementOf(path);
   const isReturned = !is(statement.node, 'ExpressionStatement', 'VariableDeclaration');
   const owner = closest(path, isFunction)!.node;
   const consumer = consumerOf(path).node;
-  if (kind === 'use' || !isReturned) statements.add(kind === 'use' ? 'before' : 'after', statement, statements.statement(probe));
+  if (!isWrite || !isReturned) statements.add(isWrite ? 'after' : 'before', statement, statements.statement(probe));
   else if (isFunction(owner) && (owner.async || owner.generator))
     statements.follow(is(consumer, 'AwaitExpression', 'YieldExpression') ? consumer : path.node, probe);
   else statements.add('before', statement, statements.statement(probe));

@@ -74,11 +74,11 @@ function mayFollowRead(write: Write, index: number, { firstSuspension }: Flow): 
 }
 
 /** Accesses of different families are assumed to reach different places. */
-function familyOf(access: Hazard['access']): string {
+export function familyOf(access: Hazard['access']): string {
   return access.name === '' || isCall(access) ? `${lastNameOfNode(access.owner)} ${access.name}` : access.name;
 }
 
-function sharedWriteAt(step: Path, flow: Flow): Write | undefined {
+export function sharedWriteAt(step: Path, flow: Flow): Write | undefined {
   const write = writeAt(step);
   if (write === undefined || !endsStatement(write)) return undefined;
   return write.owner !== undefined || isShared({ node: unwrap(write.target), parent: step }, flow) ? write : undefined;

@@ -77,6 +77,7 @@ const inOtherFacts = [
 /** By test file: the kinds that need more than a program, and whose results it asserts. */
 const inOtherTests = {
   'e2e/timing/loops.test.ts': ['conditionChanged', 'loopEndUnknown'],
+  'e2e/races/fieldUses.test.ts': ['fieldUsed'],
   'e2e/hangs/leftWaiting.test.ts': ['vainNotify'],
   'e2e/clusters/quietDiagram.test.ts': ['addonWithSockets', 'emptyAnswer'],
   'e2e/search/deadlocks.test.ts': ['ranOutOfWork'],

@@ -125,6 +125,28 @@ describe('a failure shows', () => {
     });
   });
 
+  it('the call that has reset a field before the failing one read it', async () => {
+    expect((await factsOf('fields.mjs'))['Test "sends after close" failed.']).toEqual([
+      '16: Concurrent calls used this.socket: a write by close at fields.mjs:16, and T later a read by write at fields.mjs:9.',
+    ]);
+  });
+
+  it('an entry that a call has overwritten while its first writer was suspended', async () => {
+    expect((await factsOf('fields.mjs'))['Test "overwrites an entry" failed.']).toEqual([
+      expect.stringMatching(/^32: Concurrent calls used sessions\[…\]: a write by requestAs at fields.mjs:32, and T later a write by /),
+    ]);
+  });
+
+  it('no field that calls have only signaled through, or have built on', async () => {
+    expect(Object.keys(await factsOf('fields.mjs'))).toEqual(['Test "sends after close" failed.', 'Test "overwrites an entry" failed.']);
+  });
+
+  it('the removal of the folder of a file', async () => {
+    expect(Object.values(await factsOf('folder.mjs')).flat()).toEqual([
+      expect.stringMatching(/report.txt: a removal of its folder by clean at folder.mjs:6, and T later a write by save at folder.mjs:11/),
+    ]);
+  });
+
   it('the stall that covered its wait', async () => {
     expect(await factsOf('stall.mjs')).toEqual({
       'The error from stall.mjs:5 was not handled.': [
@@ -192,4 +214,9 @@ it('a history has the outcomes of its commands', async () => {
     'set timezone for the rest of its connection',
     'set app.tenant for the rest of its connection',
   ]);
+});
+
+it('the history of a field has its reads and writes', async () => {
+  const [{ title, steps }] = reportHistory(await traceOf('fields.mjs'), 'fields.mjs:9').things;
+  expect([title, ...steps.map(({ message }) => message)]).toEqual(['The recorded uses of this.socket', 'a write, in close', 'a read, in write']);
 });

@@ -3,7 +3,7 @@
 import { type AccessKind, accessKinds } from '../../../model/kinds/accessKinds.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { evaluate, nameValue, type Operand } from './operands.ts';
+import { evaluate, namePlace, nameValue, type Operand } from './operands.ts';
 import { RecentValues } from './recentValues.ts';
 
 export type AccessReport = readonly [kind: number, firstSite: number, sinceNs: number, value: Operand, ...place: Operand[]];
@@ -55,7 +55,7 @@ export class Conflicts {
   }
 
   report(site: number, report: AccessReport): void {
-    const place = namePlace(report);
+    const place = namePlace(report, firstPlaceOperand);
     if (place === '') return;
     const kind = accessKinds[report[0]]!;
     const last = this.#lastWrites.get(place);
@@ -78,15 +78,4 @@ export class Conflicts {
     };
     this.#recorder.observe('secondAccess', site, earlier);
   }
-}
-
-/** Empty if a part is unknown. */
-function namePlace(report: AccessReport): string {
-  let place = '';
-  for (let index = firstPlaceOperand; index < report.length; index++) {
-    const part = nameValue(evaluate(report[index] as Operand));
-    if (part === '') return '';
-    place += `${part}\0`;
-  }
-  return place;
 }

@@ -58,3 +58,14 @@ export function nameValue(value: unknown): string {
   if (!isObject(value)) return typeof value === 'string' && value.length > maxNameLength ? '' : `=${value}`;
   return `#${idOf(value)}`;
 }
+
+/** Names the place that the operands of a report identify, from the index `first` on. Empty if a part is unknown. */
+export function namePlace(report: readonly unknown[], first: number): string {
+  let place = '';
+  for (let index = first; index < report.length; index++) {
+    const part = nameValue(evaluate(report[index] as Operand));
+    if (part === '') return '';
+    place += `${part}\0`;
+  }
+  return place;
+}

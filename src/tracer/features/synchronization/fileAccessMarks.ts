@@ -3,7 +3,7 @@
 // A mark is recorded when a file is closed or gets its final name, because all data has been read or written by then.
 
 import { dirname, sep } from 'node:path';
-import type { FileMode } from '../../../model/kinds/thingKinds.ts';
+import { type FileMode, opensFile } from '../../../model/kinds/thingKinds.ts';
 import { schedulerVariable } from '../../../model/schedule/contract.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
@@ -56,7 +56,8 @@ class FileAccessMarks {
 
   /** @returns false for files that are ignored, such as modules */
   begin(file: string, mode: FileMode): boolean {
-    if (isInPackage(file)) return false;
+    const hasNoRecord = !this.#recorder.hasFullDetail && !opensFile(mode);
+    if (hasNoRecord || isInPackage(file)) return false;
     for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return false;
     if (mode === 'read' && isLoaderFile(file)) return this.#noteModule(file);
     if (!this.#accesses.take(this.#recorder.clock.time)) return refuse('files') ?? false;
