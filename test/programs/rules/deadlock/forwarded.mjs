@@ -26,7 +26,7 @@ async function right() {
 
 async function poll() {
   await null;
-  await turns.poll; // finds: never-settled
+  await turns.poll; // finds: never-settled: poll never settled: it was still waiting for the promise created at forwarded.mjs:11.
 }
 
 turns.left = forward(left);
