@@ -25,7 +25,7 @@ export function nameOfProgram(program: Program): string {
 export function nameOfRun(run: ListedRun, title?: string): string {
   const name = cleanText(basename(run.file, '.ctrace'));
   const program = programOfRun(run);
-  if (program === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
+  if (program === undefined || !timePrefix.test(name)) return name;
   const project = nameOfProject(program);
   // The runs of a search have the same command.
   if (isOfSearch(run)) return withProject(project, name.replace(timePrefix, '').replace(randomPart, ''));

@@ -6,19 +6,25 @@ import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.
 export type { ExercisedFunction };
 
 /** A finding as other runs can recognize it. Its id changes when an edit moves its line. */
-export interface NamedFinding extends Pick<Finding, 'rule' | 'name' | 'recursWith'> {
+export interface NamedFinding extends Pick<Finding, 'rule' | 'severity' | 'name' | 'recursWith' | 'request'> {
   /** Empty if unknown. */
   readonly file: string;
 }
 
-export function nameFinding({ rule, name, location, recursWith }: Finding): NamedFinding {
-  return { rule, name, file: location?.file ?? '', ...(recursWith && { recursWith }) };
+export function nameFinding({ rule, severity, name, location, recursWith, request }: Finding): NamedFinding {
+  return { rule, severity, name, file: location?.file ?? '', ...(recursWith && { recursWith }), ...(request && { request }) };
 }
 
-export function hasRecurred(exercised: readonly ExercisedFunction[], { file, name, recursWith }: NamedFinding): boolean {
-  if (recursWith === undefined) return false;
-  const candidates = exercised.filter((each) => each.file === file && each.name === name);
-  return candidates.some(({ condition }) => recursWith === 'call' || condition === 'overlap');
+/** Whether a function or a request is the one that has had the finding. */
+export function isSubjectOf(exercised: ExercisedFunction, { file, name, request }: NamedFinding): boolean {
+  return exercised.condition === 'request' ? exercised.name === request : exercised.file === file && exercised.name === name;
+}
+
+export function hasRecurred(exercised: readonly ExercisedFunction[], finding: NamedFinding): boolean {
+  const { recursWith } = finding;
+  const isMet = ({ condition }: ExercisedFunction): boolean =>
+    condition === recursWith || (recursWith === 'call' && condition === 'overlap');
+  return exercised.some((each) => isMet(each) && isSubjectOf(each, finding));
 }
 
 /** Of the findings whose evidence is all in earlier starts. One with further occurrences may have some in the latest start too. */
@@ -29,4 +35,11 @@ export function countAbsent(
   const absent = findings.filter(({ isOfLastRestart, count, evidence }) => isOfLastRestart || count <= evidence.length);
   const goneCount = absent.filter((finding) => hasRecurred(exercised, nameFinding(finding))).length;
   return { goneCount, unseenCount: absent.length - goneCount };
+}
+
+/** Each of `others` matches one finding, so that one of two alike can be gone. */
+export function withoutMatches(findings: readonly NamedFinding[], others: readonly NamedFinding[]): readonly NamedFinding[] {
+  const keyOf = ({ rule, file, name }: NamedFinding): string => JSON.stringify([rule, file, name]);
+  const unmatched = Map.groupBy(others, keyOf);
+  return findings.filter((finding) => unmatched.get(keyOf(finding))?.pop() === undefined);
 }

@@ -6,6 +6,7 @@ import type { Evidence, Finding } from '../analysis/findings/finding.ts';
 import type { Pausable } from '../analysis/pausable.ts';
 import { isFailure, ruleOf } from '../analysis/rules/allRules.ts';
 import { applyRules } from '../analysis/rules/collectFindings.ts';
+import { nameOfRepeatable } from '../analysis/workload/exercisedFunctions.ts';
 import { earlierStartsOf } from '../layout/threads/earlierStarts.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
@@ -23,7 +24,7 @@ export interface Findings {
 }
 
 export function* createFindings(trace: Trace): Pausable<Findings> {
-  const findings = withoutIntendedWarnings(yield* applyRules(trace)).map(withRecurrence);
+  const findings = withoutIntendedWarnings(yield* applyRules(trace)).map((finding) => withRecurrence(trace, finding));
   const { latest, earlier } = splitByStart(trace, findings);
   let byEvidence: EvidenceMap<Finding> | undefined;
   return {
@@ -37,9 +38,12 @@ export function* createFindings(trace: Trace): Pausable<Findings> {
   };
 }
 
-function withRecurrence(finding: Finding): Finding {
+function withRecurrence(trace: Trace, finding: Finding): Finding {
   const { recursWith } = ruleOf(finding);
-  return recursWith === undefined ? finding : { ...finding, recursWith };
+  if (recursWith !== 'request') return recursWith === undefined ? finding : { ...finding, recursWith };
+  const [{ kind, index }] = finding.evidence;
+  const request = kind === 'span' ? nameOfRepeatable(trace, index) : undefined;
+  return request === undefined ? finding : { ...finding, recursWith, request };
 }
 
 function withLimitedEvidence(finding: Finding): Finding {

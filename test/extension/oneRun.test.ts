@@ -87,6 +87,16 @@ it('an old run opens below the source, and Run Again of the palette is about tha
   expect(JSON.stringify(await until(() => w.unseen[0]))).toContain('wrong.ts');
 });
 
+it('a run that is renamed by appending to the proposed name has that name, and the panel follows it', async () => {
+  const w = openWindow();
+  const stored = addStoredRun(w.folder, 'wrong');
+  await w.edit('wrong.ts');
+  await w.click(w.rows()[0]);
+  const [, { value }] = await Promise.all([w.execute('renameRun', w.rows()[0].node), w.answer('Renamed runs', 'wrong before')]);
+  expect([stored, value]).toEqual([expect.stringMatching(/\d-wrong\.ctrace$/), 'wrong']);
+  await until(() => w.views.get('traceConcurrency.timelinePanel').description?.includes('wrong before'));
+});
+
 it('the sample opens beside the page that has started it', async () => {
   const w = openWindow();
   await w.edit('wrong.ts');

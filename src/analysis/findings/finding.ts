@@ -38,6 +38,8 @@ export interface Finding {
   readonly isOfLastRestart?: true;
   /** As its rule says. Only the findings of a view have it. */
   readonly recursWith?: Recurrence;
+  /** The exact name of its first request, if it recurs with that. */
+  readonly request?: string;
   /** Name of the rule that found it. */
   readonly rule: string;
   /** One sentence. */
@@ -62,8 +64,11 @@ export interface Finding {
   readonly isIntended?: true;
 }
 
-/** `call`: a call of the function has returned. `overlap`: two calls have, which were concurrent. */
-export type Recurrence = 'call' | 'overlap';
+/**
+ * `call`: a call of the function has returned. `overlap`: two calls have, which were concurrent. `request`: a request with the same method
+ * and path, or the same operation, has succeeded.
+ */
+export type Recurrence = 'call' | 'overlap' | 'request';
 
 /** A use of shared state: of a variable, a row or a key. */
 export interface Access {

@@ -1,23 +1,28 @@
-// Lists the functions that a run has put to the test, so that a finding of an earlier run can count as gone while a server still runs.
+// Lists the functions and requests that a run has put to the test, so that a finding of an earlier run can count as gone while a server still runs.
 
-import { functionCodes, servedCodes } from '../../model/codes.ts';
+import { activityCode, functionCodes, servedCodes, spanCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { outcomes } from '../../model/vocabulary.ts';
+import { exactNameOf } from '../activities/exactName.ts';
 import { ownerOf } from '../attribution/owners.ts';
 import { threadHas } from '../coverage.ts';
 import type { Recurrence } from '../findings/finding.ts';
 
 export interface ExercisedFunction {
+  /** Empty for a request. */
   readonly file: string;
   readonly name: string;
   /** `overlap` includes `call`. */
   readonly condition: Recurrence;
 }
+
+/** Only the latest requests count, because a live trace is read again and again. */
+const maxRequests = 1000;
 
 interface Calls {
   readonly first: TaskIndex;
@@ -40,13 +45,30 @@ export function findExercisedFunctions(trace: Trace, isCounted: (thread: ThreadI
     calls.haveOverlapped = task !== calls.last && startOfNeed(trace, task, calls.last) < tasks.settledNs.at(calls.last);
     if (tasks.settledNs.at(task) > tasks.settledNs.at(calls.last)) calls.last = task;
   }
-  return byThread.flatMap((bySource) =>
+  const functions = byThread.flatMap((bySource) =>
     Array.from(bySource ?? [], ([source, { first, haveOverlapped }]) => ({
       file: sourceLocation(trace, source)!.file,
       name: trace.strings[tasks.name[first]],
       condition: haveOverlapped ? ('overlap' as const) : ('call' as const),
     })),
   );
+  return [...functions, ...findAnsweredRequests(trace, isCounted)];
+}
+
+/** Undefined for a job or a message, whose name says nothing about its input. */
+export function nameOfRepeatable(trace: Trace, span: SpanIndex): string | undefined {
+  const kind = trace.spans.kind[span];
+  return kind === spanCode.request || kind === spanCode.operation ? exactNameOf(trace, span) : undefined;
+}
+
+function findAnsweredRequests(trace: Trace, isCounted: (thread: ThreadIndex) => boolean): readonly ExercisedFunction[] {
+  const { count, outcome, thread } = trace.spans;
+  const names: string[] = [];
+  for (let span = count - 1; span >= 0 && names.length < maxRequests; span--) {
+    const name = outcome[span] === activityCode.succeeded && isCounted(thread[span]) ? nameOfRepeatable(trace, span) : undefined;
+    if (name !== undefined) names.push(name);
+  }
+  return Array.from(new Set(names), (name) => ({ file: '', name, condition: 'request' }));
 }
 
 /** The start of a call, or of its request if `earlier` works for another one: a lock keeps the calls apart, but not their requests. */

@@ -40,10 +40,15 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   /** Also fires if the panel already has that trace. */
   readonly onDidSetTrace: vscode.Event<vscode.Uri | null> = this.#traceSet.event;
 
-  constructor(traces: OpenedTraces, connect: ConnectPage, { workspaceState }: vscode.ExtensionContext) {
+  constructor(traces: OpenedTraces, connect: ConnectPage, { workspaceState, subscriptions }: vscode.ExtensionContext) {
     this.#traces = traces;
     this.#connect = connect;
     this.#workspaceState = workspaceState;
+    // VS Code does this only for tabs.
+    const follow = ({ files }: vscode.FileRenameEvent): void => {
+      for (const { oldUri, newUri } of files) if (this.shows(oldUri)) void this.setTrace(newUri);
+    };
+    subscriptions.push(vscode.workspace.onDidRenameFiles(follow));
   }
 
   get trace(): vscode.Uri | null {

@@ -3,6 +3,7 @@
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
+import { timePrefix } from '../../ownFiles/ownNames.ts';
 import type { CommandHandlers, CommandId } from '../commandTable.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
@@ -131,7 +132,8 @@ async function renameRun(run: ListedRun): Promise<void> {
   const name = await vscode.window.showInputBox({
     title: vscode.l10n.t('Rename {0}', nameOfRun(run)),
     prompt: vscode.l10n.t('Renamed runs are not deleted automatically.'),
-    value: basename(run.file, '.ctrace'),
+    // A name that starts with a time counts as generated, and is not shown.
+    value: basename(run.file, '.ctrace').replace(timePrefix, ''),
     validateInput: (value) =>
       /^[^/\\:*?"<>|]*[^/\\:*?"<>|. ][^/\\:*?"<>|]*$/.test(value)
         ? null

@@ -4,7 +4,14 @@ import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { hasErrors } from '../../protocol/runStory.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
-import { type ExercisedFunction, type NamedFinding, nameFinding } from '../../report/recurrence.ts';
+import {
+  type ExercisedFunction,
+  hasRecurred,
+  isSubjectOf,
+  type NamedFinding,
+  nameFinding,
+  withoutMatches,
+} from '../../report/recurrence.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
@@ -15,11 +22,12 @@ export type FindingKind = Pick<Finding, 'rule' | 'severity'>;
 /** Entries of earlier releases lack the names of their findings, and the extent. */
 type Entry = readonly [
   key: string,
-  findings: readonly (FindingKind & NamedFinding)[],
+  findings: readonly NamedFinding[],
   durationNs?: number | null,
   title?: string | null,
   extent?: Extent,
   exercised?: readonly ExercisedFunction[],
+  untested?: readonly NamedFinding[],
 ];
 
 const stateKey = 'runFindings';
@@ -44,9 +52,8 @@ export class RunFindings implements vscode.Disposable {
   }
 
   /** Without the ignored rules. Empty if the trace was not analyzed. */
-  of(run: ListedRun): readonly (FindingKind & NamedFinding)[] {
-    const { ignoredRules } = readSettings(vscode.Uri.file(run.file));
-    return (this.#known.get(keyOf(run))?.[1] ?? []).filter(({ rule }) => !ignoredRules.includes(rule));
+  of(run: ListedRun): readonly NamedFinding[] {
+    return withoutIgnored(run, this.#known.get(keyOf(run))?.[1] ?? []);
   }
 
   /** With the ignored rules, because the timeline shows their findings, and a run has one verdict. */
@@ -60,13 +67,18 @@ export class RunFindings implements vscode.Disposable {
     return extent === undefined ? null : { findings: this.of(run), extent, exercised };
   }
 
+  /** Those of a start that a watcher has replaced, as long as no later start has put them to the test. */
+  untestedOf(run: ListedRun): readonly NamedFinding[] {
+    return withoutIgnored(run, this.#known.get(keyOf(run))?.[6] ?? []);
+  }
+
   /** Whether a run has had a finding that a later one can show to be gone before it ends. */
   awaitsRecurrence(): boolean {
     return this.#awaited().length > 0;
   }
 
   #awaited(): readonly NamedFinding[] {
-    return [...this.#known.values()].flatMap(([, findings]) => findings).filter(({ recursWith }) => recursWith !== undefined);
+    return [...this.#known.values()].flatMap(recurringOf);
   }
 
   /** As on the timeline, without the stops in a debugger. Undefined if the trace was not analyzed. */
@@ -84,11 +96,13 @@ export class RunFindings implements vscode.Disposable {
     const { durationNs, title, declared } = overview;
     const run = readRunAt(file);
     if (run === null) return;
-    const kinds = findings.map((finding) => ({ ...nameFinding(finding), severity: finding.severity }));
-    const awaited = new Set(this.#awaited().map(functionKey));
-    const relevant = exercised.filter((each) => awaited.has(functionKey(each)));
+    const kinds = findings.map(nameFinding);
+    const awaited = this.#awaited();
+    const relevant = exercised.filter((each) => awaited.some((finding) => isSubjectOf(each, finding)));
+    const absent = withoutMatches(recurringOf(this.#known.get(keyOf(run))), kinds);
+    const untested = absent.filter((finding) => !hasRecurred(exercised, finding));
     const isWhole = run.manifest?.ended !== undefined && run.manifest.excerpt === undefined;
-    const entry: Entry = [keyOf(run), kinds, isWhole ? durationNs : null, declared ? title : null, extentOf(overview), relevant];
+    const entry: Entry = [keyOf(run), kinds, isWhole ? durationNs : null, declared ? title : null, extentOf(overview), relevant, untested];
     if (JSON.stringify(this.#known.get(keyOf(run))) === JSON.stringify(entry)) return;
     this.#known.set(keyOf(run), entry);
     void this.#state.update(stateKey, [...this.#known.values()].slice(-maxEntries));
@@ -121,8 +135,14 @@ function extentOf({ ended, failed, stopped, gaps, excerpt, level }: Overview): E
   return hasAllRecords && !failed && !stopped ? 'whole' : 'part';
 }
 
-function functionKey({ file, name }: Pick<NamedFinding, 'file' | 'name'>): string {
-  return `${file} ${name}`;
+function withoutIgnored(run: ListedRun, findings: readonly NamedFinding[]): readonly NamedFinding[] {
+  const { ignoredRules } = readSettings(vscode.Uri.file(run.file));
+  return findings.filter(({ rule }) => !ignoredRules.includes(rule));
+}
+
+function recurringOf(entry: Entry | undefined): readonly NamedFinding[] {
+  const [, findings = [], , , , , untested = []] = entry ?? [];
+  return [...findings, ...untested].filter(({ recursWith }) => recursWith !== undefined);
 }
 
 /** The traces that were saved from one run have the same id, and a path can be used again. */

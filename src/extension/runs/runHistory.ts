@@ -30,7 +30,7 @@ export function createRunHistory(findings: RunFindings, times: TimeChanges): Run
       const before = findings.checkOf(runs.earlier);
       const now = findings.checkOf(runs.later);
       const time = times.describe(runs.earlier, runs.later);
-      return before && now ? describeChanges(before.findings, now, time) : describeTime(time);
+      return before && now ? describeChanges([...before.findings, ...findings.untestedOf(runs.earlier)], now, time) : describeTime(time);
     },
   };
 }

@@ -1,4 +1,4 @@
-// A race under a watcher is a current finding until an edit fixes it, and is gone once calls have overlapped without it.
+// A finding under a watcher is current until an edit fixes it, and is gone once its condition has recurred without it.
 
 import { expect, it } from 'vitest';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
@@ -27,4 +27,23 @@ it.each([
   const { findings, earlierStarts } = await sourceOfTrace(trace).runStory();
   const races = findings.map(({ rule }) => rule).filter((rule) => rule === 'read-await-write');
   expect([races, earlierStarts?.goneCount, earlierStarts?.unseenCount]).toEqual(expected);
+});
+
+const serverWith = (status: number, path: string, end: string): string => `import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+const server = createServer((request, response) => response.writeHead(${status}).end());
+server.listen(0, '127.0.0.1', async () => {
+  await fetch('http://127.0.0.1:' + server.address().port + '${path}');
+  ${end}
+});`;
+
+it.each([
+  ['the same request', '/orders/7', [1, 0]],
+  ['another request of its route', '/orders/8', [0, 1]],
+])('a failed request, if the latest start has answered %s', async (_, path, expected) => {
+  const second = serverWith(200, path, "setTimeout(() => process.kill(process.ppid, 'SIGINT'), 100);");
+  const first = serverWith(500, '/orders/7', `setInterval(() => writeFileSync(import.meta.filename, ${JSON.stringify(second)}), 1000);`);
+  const trace = await traceOfRun({ files: { 'app.mjs': first }, args: ['--level=full', '--', 'node', '--watch', 'app.mjs'] });
+  const { earlierStarts } = await sourceOfTrace(trace).runStory();
+  expect([earlierStarts?.goneCount, earlierStarts?.unseenCount]).toEqual(expected);
 });

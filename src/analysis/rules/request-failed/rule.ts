@@ -33,6 +33,7 @@ export const requestFailed: Rule = {
     'The finding is information if a passing test provoked it. See [the guide to errors](docs/guides/errors.md).',
   ].join('\n\n'),
   severity: 'warning',
+  recursWith: 'request',
   suggestion: null,
   find(trace) {
     const failures = findFailures(trace);
