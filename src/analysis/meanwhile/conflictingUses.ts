@@ -5,7 +5,6 @@
 //
 // An earlier change is hidden by the nearest one, so the search needs no window of time.
 
-import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -17,6 +16,7 @@ import { describeUse, lineOfUse, nounOf } from '../shared/describeUses.ts';
 import { areUnordered, findNearestChange, isChange } from '../shared/orderOfUses.ts';
 import type { Resource, Use } from '../shared/resource.ts';
 import { resourcesOf } from '../shared/resources.ts';
+import { disturbsCall } from './disturbedFields.ts';
 import { type Fact, factOfUses } from './fact.ts';
 import { type Failure, isOwnUse } from './failures.ts';
 
@@ -50,24 +50,12 @@ export function findConflictingUses(trace: Trace, failure: Failure, max: number)
     const since = before !== undefined && !isOwnUse(trace, failure, before) && { sinceNs: failure.startNs };
     const isKept = use.verb === 'read' || resource.kind === 'field';
     const after = isKept ? findNearestChange(trace, resource, at, 1) : undefined;
-    const found: readonly Pair[] = [
+    return [
       ...(after !== undefined && isInTime(after) ? [{ resource, earlier: use, later: after, other: after }] : []),
       ...(before === undefined ? [] : [{ resource, earlier: before, later: use, other: before, ...since }]),
     ];
-    return resource.kind === 'field' && use.verb === 'read' ? found.filter((pair) => isTellingRead(trace, failure, use, pair)) : found;
   });
   return describeFirst(trace, pairs, max);
-}
-
-/**
- * Calls signal to each other through fields all the time. So a read counts only if its call has failed or still waits, or if the write
- * came between two uses by that call.
- */
-function isTellingRead(trace: Trace, failure: Failure, read: Use, { resource, other }: Pair): boolean {
-  const { kind, outcome } = trace.tasks;
-  const hasFailed = read.task === failure.task || (functionCodes.has(kind[read.task]) && outcome[read.task] !== outcomeCode.fulfilled);
-  if (hasFailed) return true;
-  return other.startNs < read.startNs && resource.uses.some(({ task, startNs }) => task === read.task && startNs < other.startNs);
 }
 
 /** For a run in which no call has failed: what concurrent calls have both written or locked. */
@@ -113,9 +101,10 @@ function describeFirst(trace: Trace, pairs: readonly Pair[], max: number): reado
   return [...facts.values()];
 }
 
-/** False if their order can't matter: a stream was not closed in between, or two updates agree in all the columns that both set. */
+/** False if their order can't matter: a field has only passed a signal, a stream was not closed in between, or two updates agree in all the columns that both set. */
 function canDiffer(trace: Trace, pair: Pair): boolean {
   const { resource, earlier, later } = pair;
+  if (resource.kind === 'field') return disturbsCall(trace, resource, earlier, later);
   if (resource.kind === 'stream') return earlier.verb === 'close' || (earlier.verb === 'read' && later.verb === 'close');
   return contestedColumns(trace, pair)?.length !== 0;
 }

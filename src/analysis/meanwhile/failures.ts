@@ -12,12 +12,13 @@ import { endOfActivity } from '../activities/endOfActivity.ts';
 import { exactNameOf } from '../activities/exactName.ts';
 import { findAncestor } from '../ancestors.ts';
 import { causeOfActivity } from '../attribution/caused.ts';
-import { ownerAt, testOfCode } from '../attribution/owners.ts';
+import { ownerAt, tasksOfActivity, testOfCode } from '../attribution/owners.ts';
 import { blocksOf } from '../blocks/blocks.ts';
 import { threadOfEvidence, timeOfEvidence } from '../findings/evidenceTime.ts';
 import type { Finding } from '../findings/finding.ts';
 import { capitalizedFunctionName } from '../findings/rule.ts';
 import { findLeft } from '../left/findLeft.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { ruleOf } from '../rules/allRules.ts';
 import { collectFindings } from '../rules/collectFindings.ts';
 import { activityOfUse } from '../shared/describeUses.ts';
@@ -52,14 +53,14 @@ const maxFlowDepth = 16;
 const ownTasks = new WeakMap<Failure, Uint8Array>();
 
 /** The most important first, with one example for each finding. The rules know which failures a test has provoked. */
-export function failuresOf(trace: Trace): readonly Failure[] {
+export const failuresOf: (trace: Trace) => readonly Failure[] = oncePerTrace((trace) => {
   const findings = collectFindings(trace).filter(({ severity, isIntended }) => severity !== 'information' && !isIntended);
   const reported = findings.flatMap((finding) => failureOfFinding(trace, finding) ?? []);
   if (trace.header.isRunning || hasExplainedHang(trace)) return reported;
   const waits = findLeft(trace).flatMap(({ isUnusual, evidence }) => (isUnusual && evidence?.kind === 'wait' ? [evidence.index] : []));
   const unreported = waits.filter((wait) => !reported.some(({ task }) => task === trace.waits.task[wait]));
   return [...reported, ...unreported.map((wait) => failureOfWait(trace, wait))];
-}
+});
 
 /** Whether a finding, such as a deadlock, already says why calls still wait. */
 export function hasExplainedHang(trace: Trace): boolean {
@@ -120,8 +121,17 @@ function failureOfActivity(trace: Trace, activity: SpanIndex): Failure {
     task: -1,
     outermost: -1,
     startNs: startNs.at(activity),
-    endNs: endOfActivity(trace, activity),
+    endNs: timeOfFailure(trace, activity),
   };
+}
+
+/** The hooks of a test clean up after it has failed, but before it ends. */
+function timeOfFailure(trace: Trace, activity: SpanIndex): Nanoseconds {
+  const { outcome, settledNs } = trace.tasks;
+  const endNs = endOfActivity(trace, activity);
+  if (trace.spans.kind[activity] !== spanCode.test) return endNs;
+  const [test] = tasksOfActivity(trace, activity);
+  return outcome[test] === outcomeCode.rejected ? Math.min(endNs, settledNs.at(test)) : endNs;
 }
 
 function failureOfWait(trace: Trace, wait: WaitIndex): Failure {

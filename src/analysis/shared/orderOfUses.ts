@@ -76,7 +76,7 @@ function haveReturnedSameRow(trace: Trace, a: Command, b: Command): boolean {
  */
 export function areUnordered(trace: Trace, resource: Resource, earlier: Use, later: Use, sinceNs: Nanoseconds = later.startNs): boolean {
   if (earlier.task < 0 || later.task < 0 || earlier.task === later.task) return false;
-  if (resource.kind === 'field' && isBetweenSteps(trace, earlier, later)) return true;
+  if (resource.kind === 'field' && isBetweenSteps(trace, earlier, later)) return !hasSeenChange(trace, resource, earlier, later);
   if (timeOfWork(trace, earlier, later).toNs <= Math.min(sinceNs, timeOfWork(trace, later, earlier).fromNs)) return false;
   const start = startOf(trace, later);
   return !hasSeenChange(trace, resource, earlier, later) && endsOf(trace, earlier).every((end) => isUnorderedWith(trace, end, start));

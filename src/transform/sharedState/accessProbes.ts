@@ -3,7 +3,7 @@
 //             const old = a.total; await save(); a.total = old + 1;
 //   var t=N(site);                                              t&&W(site,[kind,firstSite,t,value,scope,[a],["total"]])
 //
-// The uses that fieldUses.ts selects only get a record: `A(site)&&B(site,[isWrite,isEntry,scope,[a],["total"]])`.
+// The uses that fieldUses.ts selects only get a record: `A(site)&&B(site,[isWrite,isEntry,value,scope,[a],["total"]])`.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { accessKinds } from '../../model/kinds/accessKinds.ts';
@@ -57,7 +57,7 @@ export function addFieldProbes(flows: readonly Flow[], walk: Walk): void {
     const caller = enclosingName(access.path.node, walk);
     const site = walk.edits.site('access', name, access.path.node, caller === undefined ? {} : { caller });
     fileSite ??= site;
-    const text = `${G}.A(\0)&&${G}.B(\0,[${Number(isWrite)},${Number(isCall(access))},${scope},${place}])`;
+    const text = `${G}.A(\0)&&${G}.B(\0,[${Number(isWrite)},${Number(isCall(access))},${valueOperand(access) ?? '[]'},${scope},${place}])`;
     addReport(access, isWrite, { text, sites: scope.includes('\0') ? [site, site, fileSite] : [site, site] }, walk);
   }
 }

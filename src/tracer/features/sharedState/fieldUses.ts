@@ -2,17 +2,23 @@
 
 import { util } from '../../base/nodeUtil.ts';
 import type { Recorder } from '../../recording/recorder.ts';
-import { evaluate, namePlace, type Operand } from './operands.ts';
+import { evaluate, namePlace, nameValue, type Operand } from './operands.ts';
 import { RecentValues } from './recentValues.ts';
 
-/** `isEntry`: the access is a call such as `owner.get(key)`. */
-export type FieldReport = readonly [isWrite: number, isEntry: number, scope: Operand, owner: Operand, ...names: Operand[]];
+/** `isEntry`: the access is a call such as `owner.get(key)`. `value`: empty for a read, and if it is unknown. */
+export type FieldReport = readonly [isWrite: number, isEntry: number, value: Operand, scope: Operand, owner: Operand, ...names: Operand[]];
 
-const firstPlaceOperand = 2;
+interface Place {
+  readonly id: number;
+  /** The name of the value that was last written; empty if unknown. */
+  value: string;
+}
+
+const firstPlaceOperand = 3;
 
 export class FieldUses {
   readonly #recorder: Recorder;
-  readonly #numbers = new RecentValues<number>();
+  readonly #places = new RecentValues<Place>();
   #count = 0;
 
   constructor(recorder: Recorder) {
@@ -21,10 +27,20 @@ export class FieldUses {
 
   report(site: number, report: FieldReport): void {
     // The method of another class can do anything.
-    if (report[1] === 1 && !util.types.isMap(evaluate(report[3]))) return;
+    if (report[1] === 1 && !util.types.isMap(evaluate(report[4]))) return;
     const name = namePlace(report, firstPlaceOperand);
     if (name === '') return;
-    const place = this.#numbers.get(name) ?? this.#numbers.set(name, ++this.#count);
-    this.#recorder.observe('fieldUsed', site, { place, isWrite: report[0] === 1 });
+
+    const place = this.#places.get(name) ?? this.#places.set(name, { id: ++this.#count, value: '' });
+    const isWrite = report[0] === 1;
+    if (isWrite && !changes(place, evaluate(report[2]))) return;
+    this.#recorder.observe('fieldUsed', site, { place: place.id, isWrite });
   }
+}
+
+/** Remembers the value. @returns false if the last recorded write had the same one */
+function changes(place: Place, value: unknown): boolean {
+  const earlier = place.value;
+  place.value = value === null ? 'null' : nameValue(value);
+  return earlier === '' || earlier !== place.value;
 }
