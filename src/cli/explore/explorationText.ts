@@ -1,13 +1,7 @@
 // The result of a search for a terminal or as Markdown: its report, and the commands that continue from it.
 
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
-import {
-  type DelaysReport,
-  type ExplorationReport,
-  type FoundFailure,
-  isAllOrdersReport,
-  isFaultsReport,
-} from '../../model/schedule/report.ts';
+import { type ExplorationReport, type FoundFailure, isAllOrdersReport, isFaultsReport } from '../../model/schedule/report.ts';
 import { faultSearchReport } from '../../report/faultSearch.ts';
 import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
@@ -17,15 +11,18 @@ import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
 import { showPath, type TextStyle } from '../terminal/style.ts';
 import { areAtOneLine } from './namedCalls.ts';
 
-/** Returns a function that takes the reports of one search in turn, and returns the text that each adds to the earlier ones. */
-export function createGrowingText(style: TextStyle): (report: ExplorationReport, isFinal: boolean) => string {
+/**
+ * Returns a function that takes the reports of one search in turn, and returns the text that each adds to the earlier ones.
+ * @param valuesCommand - records the values of the program that was searched
+ */
+export function createGrowingText(style: TextStyle, valuesCommand?: string): (report: ExplorationReport, isFinal: boolean) => string {
   let earlier: FoundFailure | undefined;
   let shownCause: string | undefined;
   let shown = new Set<string>();
   return (report, isFinal) => {
     const failure = report.kind === 'failure' ? report.failure : undefined;
     const isRefuted = earlier !== undefined && (failure?.seed !== earlier.seed || (shownCause !== undefined && !failure.story.order));
-    const all = paragraphsOf(report);
+    const all = paragraphsOf(report, valuesCommand);
     // Two commands get their lines only from the timeline, and two events at one line their calls.
     const order = failure?.story.order ?? null;
     const hasCause = order?.some(({ place }) => place !== null) === true && !areAtOneLine(order);
@@ -54,11 +51,11 @@ export function explorationMarkdown(report: ExplorationReport): string {
   return linesAsMarkdown(paragraphsOf(report));
 }
 
-function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
+function paragraphsOf(report: ExplorationReport, valuesCommand?: string): readonly Paragraph[] {
   const { file } = report;
   const verdict = isFaultsReport(report) ? faultSearchReport(report) : scheduleSearchReport(report);
   const unsaved = report.unsaved === undefined ? [] : [unsavedLine(report.unsaved)];
-  const further = [...furtherSteps(report), ...unsaved];
+  const further = [...furtherSteps(report), ...afterConstantFailure(report, valuesCommand), ...unsaved];
   if (file === null) return [...verdict, further];
   if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
   const text = `The run without ${isFaultsReport(report) ? 'faults' : 'delays'} was saved.`;
@@ -77,18 +74,17 @@ function furtherSteps(report: ExplorationReport): Paragraph {
 
 function furtherSearch(report: ExplorationReport): Paragraph {
   if (isFaultsReport(report)) return [];
-  if (!isAllOrdersReport(report)) return afterDelays(report);
+  if (!isAllOrdersReport(report)) return report.fitsAllOrders ? [{ text: 'This program is small. To try every order, add --all.' }] : [];
   if (report.state === undefined) return [];
   const code = `--continue ${quoteForShell(showPath(report.state))}`;
   return [{ text: 'To continue the search, add this option to the same command:', code }];
 }
 
-function afterDelays(report: DelaysReport): Paragraph {
-  const failsAnyway = report.kind === 'alwaysFails' && !report.passesUnscheduled && !report.hasDeadlock && !report.isCanceled;
-  return [
-    ...(report.fitsAllOrders ? [{ text: 'This program is small. To try every order, add --all.' }] : []),
-    ...(failsAnyway ? [{ text: adviceForWrongResult(false) }] : []),
-  ];
+function afterConstantFailure(report: ExplorationReport, valuesCommand: string | undefined): Paragraph {
+  if (isFaultsReport(report) || isAllOrdersReport(report) || report.kind !== 'alwaysFails') return [];
+  if (report.passesUnscheduled || report.hasDeadlock || report.isCanceled) return [];
+  if (valuesCommand === undefined) return [{ text: adviceForWrongResult(false), kind: 'item' }];
+  return [{ text: 'Record its values:', code: valuesCommand, kind: 'item' }];
 }
 
 function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, report: ExplorationReport): Paragraph {

@@ -2,8 +2,10 @@
 
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
 import { exitCodes } from '../exitCodes.ts';
+import { commandOf } from '../summary/nextStep.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { createGrowingText, explorationMarkdown } from './explorationText.ts';
@@ -14,11 +16,12 @@ type Listeners = Pick<ExploreRequest, 'onProgress' | 'onInterim'>;
 const clearLine = '\r\u001b[K';
 
 export async function printSearch(
-  { flags }: ParsedOptions,
+  parsed: ParsedOptions,
   failsOnDoubt: boolean,
   search: (listeners: Listeners) => Promise<ExplorationReport>,
 ): Promise<void> {
-  const addedText = createGrowingText(styleFor(process.stdout));
+  const { flags } = parsed;
+  const addedText = createGrowingText(styleFor(process.stdout), commandForValues(parsed));
   const report = await search(createListeners(flags, (known) => print(addedText(known, false)))).finally(clearProgress);
   if (flags.has('json')) print(`${printableJson(report)}\n`);
   else if (flags.has('markdown')) print(`${explorationMarkdown(report)}\n`);
@@ -29,6 +32,12 @@ export async function printSearch(
   if (report.kind !== 'noFailure' || report.unconfirmed > 0) process.exitCode = exitCodes.commandFailed;
   else if (report.isCanceled) process.exitCode = exitCodes.canceled;
   else if (failsOnDoubt && report.doubts.length > 0) process.exitCode = exitCodes.commandFailed;
+}
+
+function commandForValues({ positionals, hasSeparator, values, lists }: ParsedOptions): string {
+  const node = values.has('node') ? ['--node', values.get('node')!] : [];
+  const named = ['include', 'start'].flatMap((option) => (lists?.get(option) ?? []).flatMap((value) => [`--${option}`, value]));
+  return commandOf(['run', '--variables', ...maskCommand([...node, ...named, ...(hasSeparator ? ['--'] : []), ...positionals])]);
 }
 
 function createListeners(flags: ParsedOptions['flags'], printAsText: (report: ExplorationReport) => void): Listeners {

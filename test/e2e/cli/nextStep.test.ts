@@ -89,3 +89,9 @@ it('the tool for agents ends with the same step', async () => {
   const { stdout } = await runCliHere(cwd, 'tool', 'record', JSON.stringify({ command: ['app.mjs'] }));
   expect(stdout).toMatch(/Next step:\s+`trace-concurrency run --variables .*app.mjs`/);
 });
+
+it('a search in which every order fails ends with the command that records values', async () => {
+  const cwd = writeProject({ 'app.mjs': 'process.exitCode = 1;' });
+  const { stdout } = await runCliHere(cwd, 'explore', '--runs', '2', 'app.mjs', 'first');
+  expect(stdout).toMatch(/Record its values:\s+trace-concurrency run --variables app.mjs first\n/);
+});
