@@ -8,7 +8,7 @@ async function brew(drink: string): Promise<void> {
 
 setTimeout(() => console.log('timer'), 0);
 queueMicrotask(() => console.log('microtask'));
-const drinks = [brew('tea'), brew('coffee')];
+const drinks = [brew('tea'), brew('cocoa')];
 console.log('waiting');
 await Promise.all(drinks);
 console.log('served');
