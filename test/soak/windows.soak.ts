@@ -17,7 +17,7 @@ const runners = { Vitest: vitest(), Jest: jest('babel-jest'), 'node:test': nodeT
 const checks: Readonly<Record<string, () => AsyncGenerator<SoakResult, void>>> = {
   async *start() {
     yield attempt('npm start, without the addon', async () => {
-      assert.match(await succeed('cmd', '/c', 'npm', 'start'), /watchForChanges never settled.*Open the timeline/s);
+      assert.match(await succeed('cmd', '/c', 'npm', 'start'), /An update of total was lost.*Timeline {2}file:/s);
     });
     addAddon();
   },

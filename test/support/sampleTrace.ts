@@ -1,6 +1,4 @@
-// The committed recording of `media/sample`, as tables.
-// To record it again, copy that folder and the Node.js binary to /tmp/sample, so that no path of your machine is in it, and run there:
-// ./node <repository>/dist/cli.cjs run --out <repository>/test/fixtures/sample.ctrace crawler.ts
+// The committed recording of a crawler with 31 pages, two worker threads and a server, as tables. Its source is an earlier `media/sample`.
 
 import { readFileSync } from 'node:fs';
 import { readRun } from '../../src/model/stored/recordedRun.ts';

@@ -236,10 +236,12 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
   };
 }
 
-/** Null if a finding explains how the run has ended. A wait that was over does not say why a program still ran when it was killed. */
+/** Null if a finding explains the ending or a wrong result. A wait that was over does not say why a program still ran when it was killed. */
 function clauseOnTime(trace: Trace, run: RunTime): string | null {
   const { ended, durationNs } = trace.header;
-  if (hasCauseOfEnding(trace, collectFindings(trace))) return null;
+  const findings = collectFindings(trace);
+  const hasWrongResult = findings.some((finding) => finding.severity === 'error' && ruleOf(finding).isAboutOrder);
+  if (hasWrongResult || hasCauseOfEnding(trace, findings)) return null;
   const main = mainPartOf(trace, run.parts, durationNs);
   const isKilledAfterWait = ended?.signal && main?.longest.row?.kind === 'wait' && lastWaitOf(run)?.id !== main.id;
   return isKilledAfterWait ? null : describeMainPart(trace, run, durationNs);

@@ -1,6 +1,7 @@
 // The report that `run` prints after the program has ended: short, so that the program's own output stays on the screen.
 
 import { statSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { isServingWorker } from '../../analysis/handles/servingWorkers.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
@@ -118,6 +119,7 @@ export function reportRun(
     ...flowLines(trace, style),
     ...fileLines(result, page, style),
     ...nextStepLines(next, style),
+    ...(page === null ? [] : [`${style.colors.heading('Timeline')}  ${pathToFileURL(page)}`]),
   ];
   stream.write(`\n${lines.join('\n')}\n`);
 }
@@ -190,8 +192,6 @@ function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colo
   const size = failure === null ? ` (${formatBytes(statSync(trace).size)})` : '';
   return [
     `${colors.heading('Trace')}     ${showPath(trace)}${size}`,
-    page === null
-      ? colors.dim(`Timeline  ${commandOn(trace, 'export', '-o', 'timeline.html')}`)
-      : `${colors.heading('Timeline')}  ${showPath(page)}`,
+    ...(page === null ? [colors.dim(`Timeline  ${commandOn(trace, 'export', '-o', 'timeline.html')}`)] : []),
   ];
 }

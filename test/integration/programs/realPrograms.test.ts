@@ -48,9 +48,9 @@ const realPrograms: readonly RealProgram[] = [
     {
       name: 'the sample of the extension',
       programArguments: [join(root, 'media/sample/crawler.ts')],
-      tasks: ['crawlPage', 'fetchPage'],
+      tasks: ['crawl', 'countWords'],
       processes: 2,
-      threads: 4,
+      threads: 3,
       transports: ['ipc', 'http', 'worker'],
     },
     {
