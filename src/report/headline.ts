@@ -13,7 +13,7 @@ import { ruleOf } from '../analysis/rules/allRules.ts';
 import { verdictOf } from '../analysis/simulation.ts';
 import { ownRunLengthOf } from '../analysis/stopDelay.ts';
 import { isStartup } from '../analysis/workload/partLabels.ts';
-import type { RunTime } from '../analysis/workload/runTime.ts';
+import { isLaunching, type RunTime } from '../analysis/workload/runTime.ts';
 import { servedKinds } from '../model/codes.ts';
 import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
 import { isSimulated } from '../model/stored/machine.ts';
@@ -223,7 +223,7 @@ function explainDuration(trace: Trace, { lead, durationNs }: Duration, time: Run
   const main = describeMainPart(trace, time, durationNs);
   if (main !== null) return `${lead}, ${main}`;
   const { parts } = time;
-  const startupNs = totalTime(parts.filter(isStartup));
+  const startupNs = totalTime(parts.filter((part) => isStartup(part) || isLaunching(trace, part)));
   const tracerNs = totalTime(parts.filter(({ kind }) => kind === 'tracer'));
   const isMostlyStartup = 2 * startupNs > durationNs;
   if (isMostlyStartup && 2 * tracerNs > startupNs)

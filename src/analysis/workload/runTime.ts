@@ -7,6 +7,7 @@ import { nonzeroParts, type OffCpu, totalTime } from '../../model/trace/offCpu.t
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { offCpuParts, timeByState } from '../account/threadStates.ts';
+import { launchersOf } from '../launchers.ts';
 import { searchCriticalPath } from '../path/criticalPath.ts';
 import { endsArbitrarily } from '../path/endsArbitrarily.ts';
 import { minPartOfRun } from '../path/mayExplainRun.ts';
@@ -114,7 +115,7 @@ export function* timeOfRun(trace: Trace): Pausable<RunTime> {
 /** The part that every report names first. Undefined if no part has taken enough of `durationNs` to explain it. */
 export function mainPartOf(trace: Trace, parts: readonly TimePart[], durationNs: Nanoseconds): TimePart | undefined {
   const isOrdinaryStartup = (part: TimePart): boolean =>
-    isStartup(part) && (part.kind === 'start' || part.ns - (part.cpuWaitNs ?? 0) < minNotableStartupNs);
+    isLaunching(trace, part) || (isStartup(part) && (part.kind === 'start' || part.ns - (part.cpuWaitNs ?? 0) < minNotableStartupNs));
   const workNs = durationNs - totalTime(parts.filter(isOrdinaryStartup));
   const largest = parts.find((part) => !isOrdinaryStartup(part));
   if (largest === undefined || workNs < durationNs * minWorkShare) return undefined;
@@ -122,4 +123,9 @@ export function mainPartOf(trace: Trace, parts: readonly TimePart[], durationNs:
     trace,
     parts.filter((part) => !isOrdinaryStartup(part) && part.ns >= durationNs * minPartOfRun),
   );
+}
+
+/** Whether a part is the work of a launcher such as npm, which the user can't change. */
+export function isLaunching(trace: Trace, part: TimePart): boolean {
+  return !part.hasManyThreads && launchersOf(trace).has(part.longest.thread);
 }

@@ -13,7 +13,7 @@ import { t, translateCount } from '../../text/translate.ts';
 import type { Row } from '../geometry.ts';
 import { earlierStartsOf } from '../threads/earlierStarts.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
-import { launchersOf } from '../threads/launchers.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';

@@ -4,7 +4,7 @@
 import { findAncestor } from '../../analysis/ancestors.ts';
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { TaskGroup } from '../calls/taskGroup.ts';
-import { serversOf } from '../threads/launchers.ts';
+import { serversOf } from '../../analysis/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 
 /** By lane; −1 for a root. */

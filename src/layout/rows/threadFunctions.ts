@@ -5,7 +5,7 @@ import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { fairLimit } from '../fairLimit.ts';
-import { launchersOf } from '../threads/launchers.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type Callers, hysteresis } from './callTree.ts';
 

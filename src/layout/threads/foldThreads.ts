@@ -5,7 +5,7 @@ import { familyKey, inOrderOfCreation, livesOf } from '../../analysis/threadName
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { earlierStartsOf } from './earlierStarts.ts';
-import { launchersOf } from './launchers.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 
 type Band = readonly ThreadIndex[];
 
@@ -14,7 +14,7 @@ const maxStrips = 12;
 const minBandSize = 3;
 
 /**
- * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers of a server, and the other starts that a watcher has replaced.
+ * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers, and the other starts that a watcher has replaced.
  * Folds threads that run the same file; if that
  * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
  */

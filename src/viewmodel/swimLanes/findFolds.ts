@@ -8,6 +8,7 @@
 
 import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { busyTime } from '../../analysis/blocks/blocks.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 import type { Fold } from '../../layout/folds.ts';
 import { mergeLives } from '../../layout/threads/threadLives.ts';
 import { spanOf } from '../../layout/timeWindow.ts';
@@ -91,7 +92,7 @@ function stretchesIn(trace: Trace, gap: TimeRange): readonly Stretch[] {
 /** Until when threads start, one after another, from the beginning of a gap. That beginning if none starts then. */
 function endOfStarts(trace: Trace, gap: TimeRange): Nanoseconds {
   const { threads, events } = trace;
-  const startedNs = startedNsOf(trace);
+  const startedNs = endsOfStarts(trace);
   const starts = threads.map((thread, at) => {
     const spawn = events.cause[eventAt(thread, 1)];
     return { from: events.timeNs.at(spawn) || 0, to: startedNs[at] };
@@ -102,9 +103,17 @@ function endOfStarts(trace: Trace, gap: TimeRange): Nanoseconds {
   return current === undefined ? gap.fromNs : Math.min(gap.toNs, current.to);
 }
 
+/** By thread. All that a launcher does before the user's first thread runs is a part of the start. */
+function endsOfStarts(trace: Trace): readonly Nanoseconds[] {
+  const launchers = launchersOf(trace);
+  const startedNs = startedNsOf(trace);
+  const firstNs = Math.min(...startedNs.filter((_, thread) => !launchers.has(thread)));
+  return startedNs.map((ns, thread) => (launchers.has(thread) ? Math.max(ns, firstNs) : ns));
+}
+
 /** How long all threads have run, apart from their starts. */
 function workIn(trace: Trace, { fromNs, toNs }: TimeRange): Nanoseconds {
-  return startedNsOf(trace).reduce((sum, startedNs, thread) => {
+  return endsOfStarts(trace).reduce((sum, startedNs, thread) => {
     const busyNs = busyTime(trace, thread, Math.max(fromNs, startedNs), toNs);
     return sum + Math.max(0, busyNs);
   }, 0);

@@ -2,6 +2,7 @@
 
 import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { traceHas } from '../../analysis/coverage.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 import { hasTests } from '../../analysis/nodes/aboutMessages.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { effectsOf } from '../../analysis/steps/effects.ts';
@@ -128,8 +129,9 @@ export function bandsOf(
   return { rows, messages, steps, swimLanes: { durationNs: trace.header.durationNs, folds: [] } };
 }
 
-export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
+export function swimLaneRows(index: TraceIndex, wanted: Scope): ChosenRows {
   const { trace } = index;
+  const scope = withoutLaunchers(index, wanted);
   const content = laneContentOf(index, scope, maxShown);
   const { calls, isCut } = content;
   const bands = bandsOf(index, content, threadsOf(trace, scope));
@@ -142,6 +144,12 @@ export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
     rows: isCut ? [{ kind: 'heading', label: t('Lanes'), note }, ...bands.rows] : bands.rows,
     swimLanes: { durationNs: trace.header.durationNs, folds: isFolded ? findFolds(trace, calls, events) : [] },
   };
+}
+
+/** The overview shows them, and so do the swim-lanes of an area that has nothing else. */
+function withoutLaunchers({ trace }: TraceIndex, scope: Scope): Scope {
+  const lanes = [...scope.lanes].filter((lane) => !launchersOf(trace).has(trace.lanes[lane].thread));
+  return lanes.length === 0 ? scope : { ...scope, lanes: new Set(lanes) };
 }
 
 export function messagesIn(index: TraceIndex, scope: Scope): readonly MessageIndex[] {
