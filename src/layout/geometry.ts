@@ -1,6 +1,6 @@
 // Rows and tiles, the output of layout and the input of drawing. Horizontal units are trace time, vertical units are rows.
 
-import type { LaneIndex, SpanIndex, TaskIndex } from '../model/trace/indexes.ts';
+import type { LaneIndex, MessageIndex, SpanIndex, TaskIndex } from '../model/trace/indexes.ts';
 import type { CssPixels, Nanoseconds } from '../model/units.ts';
 import type { ArrowLines, MessageLines, ThreadLines, ThreadStrip } from './threads/threadGeometry.ts';
 import type { TimeWindow } from './timeWindow.ts';
@@ -49,6 +49,8 @@ export interface Row {
   readonly task: TaskIndex;
   /** Set if the row was chosen for this one call or activity. */
   readonly item?: RowItem;
+  /** On the row of a send: what a click selects in place of `item`. */
+  readonly message?: MessageIndex;
   /** In the swim-lanes: the `itemKey` of each call on the row. */
   readonly callKeys?: readonly number[];
   /** On the lane of a request or test: its status, such as `500`. A refusal, such as `404`, is no failure of the server. */

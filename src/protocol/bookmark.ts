@@ -1,7 +1,7 @@
 // A reference to an item that is valid in every reader of a run. An index is not: a live trace, its file and an excerpt have their own.
 
 import type { StoredRowOptions } from '../layout/rows/rowLayout.ts';
-import { type Check, isIndex, isNumber, oneOf, shape, text } from '../model/checks.ts';
+import { type Check, isBoolean, isIndex, isNumber, oneOf, optional, shape, text } from '../model/checks.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { itemKinds, type Selection } from './selection.ts';
 
@@ -28,4 +28,20 @@ export interface RowsBookmark {
   readonly lanes: readonly string[];
   /** The activity whose own lanes are shown. */
   readonly subject?: Bookmark | undefined;
+  /** The unfolded rows that have no lane, such as those of requests. */
+  readonly unfolded?: readonly RowBookmark[] | undefined;
 }
+
+export interface RowBookmark {
+  /** For the row of a send: the call that has sent it. */
+  readonly item: Bookmark;
+  /** For the row of a send: its position among the sends of that call. */
+  readonly send?: number | undefined;
+  /** Whether equal items share the row, of which this is the first. */
+  readonly isRepeat: boolean;
+}
+
+/** Finding each one reads all items of its kind. */
+export const maxUnfolded = 200;
+
+export const isRowBookmark: Check<RowBookmark> = shape({ item: isBookmark, send: optional(isIndex), isRepeat: isBoolean });

@@ -33,7 +33,7 @@ import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Standstill } from '../model/trace/standstills.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type ActivityLink, type ActivityPage, type ActivityQuery, isActivityQuery, maxPageRows, type TableKind } from './activityTable.ts';
-import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
+import { type Bookmark, isBookmark, isRowBookmark, maxUnfolded, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import type { ComparisonWithFile } from './comparison.ts';
 import { type BreakpointOffer, isDebugHistory } from './debugMessages.ts';
@@ -179,7 +179,7 @@ const isRowOptions: Check<RowOptions> = shape({
   debugged: optional(isDebugHistory),
 });
 
-export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });
+export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark), unfolded: optional(listOf(isRowBookmark, maxUnfolded)) });
 
 /** The parameter checks of each method. The client, the server and all wrappers of a source take their methods from this record. */
 export const sourceMethods: ParameterChecks<TimelineSource> = {
@@ -352,6 +352,8 @@ export interface Detail {
   readonly kind: string;
   /** The line of the item itself, as opposed to links in its facts. Null if unknown. */
   readonly source: SourceLocation | null;
+  /** Says why `source` is null, if such an item usually has one. */
+  readonly noLine?: string;
   /** Of a message: the line that has received it, if that is known. */
   readonly receiveSource?: SourceLocation;
   /** Sentences to read first: the item's finding, and what a wait was for. */

@@ -13,6 +13,7 @@ import { assemblePendingPromises } from './assemble/assemblePendingPromises.ts';
 import { assembleAggregates, assemblePromises } from './assemble/assemblePromises.ts';
 import { assembleSpans } from './assemble/assembleSpans.ts';
 import { LaneList } from './assemble/laneList.ts';
+import { nameJobs } from './assemble/nameJobs.ts';
 import { linkPassedOnLines } from './assemble/passedOnLines.ts';
 import type { AssembledCounters } from './counters/assembleCounters.ts';
 import { assembleCounters } from './counters/assembleCounters.ts';
@@ -83,6 +84,8 @@ export class TraceBuilder {
   snapshot(state: RunState, manifest: RunManifest = this.#manifest, mayReuse = false, isFirstPart = false): Trace {
     const { texts } = this.#rows;
     const { lanes } = this.#laneList;
+    const replays = this.#segments.map(({ replay }) => replay);
+    if (!mayReuse) nameJobs(replays, texts, this.#rows.observations);
     const metadata = assembleAllRuns(manifest, this.#segments, { texts, laneList: this.#laneList }, state);
     const { header, threads, parts } = metadata;
     this.#groupColumns.update(this.#rows, lanes, numberThreads(parts));

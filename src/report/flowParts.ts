@@ -29,7 +29,7 @@ import { countOfKind } from '../text/countOfKind.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount } from '../text/translate.ts';
 
-/** A job or a handler has the name of its function, because the send above it has the name of its channel. */
+/** Below its send, which has the name of the channel, a handler has the name of its function. A job keeps its own if that is anonymous. */
 export function titleOfActivity(trace: Trace, span: SpanIndex, isBelowSend: boolean): string {
   const name = exactNameOf(trace, span);
   const command = commandOfSpan(trace).get(span);
@@ -38,10 +38,14 @@ export function titleOfActivity(trace: Trace, span: SpanIndex, isBelowSend: bool
   if (causes.length === 0) return name;
 
   const { attempt } = causes[0].received;
-  const title = (isBelowSend && functionOfHandler(trace, span)) || name;
+  const handler = isBelowSend ? functionOfHandler(trace, span) : '';
+  // An anonymous function is named after the call that has got it, as in `new Worker(async …)`.
+  const isAnonymousJob = trace.spans.kind[span] === spanCode.job && handler.includes('(');
+  const title = handler === '' || isAnonymousJob ? name : handler;
   if (causes.length > 1) return t('{0}, batch of {1}', title, formatCount(causes.length));
   const isRepeated = attempt > 1 || (attempt === 1 && outcomeOfAttempt(trace, span) === 'retried');
-  return isRepeated ? t('{0}, attempt {1}', title, formatCount(attempt)) : title;
+  if (!isRepeated) return title;
+  return isAnonymousJob ? t('attempt {0}', formatCount(attempt)) : t('{0}, attempt {1}', title, formatCount(attempt));
 }
 
 /** If the library calls no handler, the function that has taken the item stands in, or else its first call. Empty if there is no name. */

@@ -12,7 +12,7 @@ import { isDetached } from '../model/contract/launch.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import { formatDuration } from '../text/format.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { resultOf, titleOfActivity, titleOfSend } from './flowParts.ts';
 
@@ -28,6 +28,14 @@ export function resultOfFlow(trace: Trace, span: SpanIndex): string {
   if (extent.hasFailed) return hasFailed(trace, span) ? resultOf(trace, span) : t('failed');
   if (extent.isUnfinished) return t('unfinished');
   return extent.isQueued ? t('queued') : resultOf(trace, lastAttemptOf(trace, span));
+}
+
+/** `led to payments/charge`, for a flow whose parts are not shown. `further`: its jobs, handlers and requests after the first one. */
+export function describeFurther({ spans, strings }: Trace, first: SpanIndex, further: readonly SpanIndex[]): string {
+  const names = [...new Set(further.map((span) => spans.name[span]))].filter((name) => name !== spans.name[first]);
+  if (names.length === 0) return '';
+  const name = strings[names[0]];
+  return t('led to {0}', names.length === 1 ? name : t('{0} and {1} more', name, formatCount(names.length - 1)));
 }
 
 /** For a flow whose parts are not shown. Empty if all of them succeeded. */

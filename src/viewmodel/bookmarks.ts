@@ -1,14 +1,15 @@
 // Converts selections and row options to bookmarks and back.
 
+import { sendsOf } from '../analysis/attribution/handoffs.ts';
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
-import { isItemKey, laneOfKey } from '../layout/rows/rowKey.ts';
+import { isItemKey, itemKey, itemOfKey, laneOfKey, repeatKey, sendKey } from '../layout/rows/rowKey.ts';
 import type { RowOptions } from '../layout/rows.ts';
 import type { EventIndex, LaneIndex, MessageIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf, runOfLane } from '../model/trace/runs.ts';
 import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import type { Bookmark, RowsBookmark } from '../protocol/bookmark.ts';
+import { type Bookmark, maxUnfolded, type RowBookmark, type RowsBookmark } from '../protocol/bookmark.ts';
 import type { Selection } from '../protocol/timelineSource.ts';
 import { countItems } from './checkSelection.ts';
 
@@ -77,18 +78,44 @@ function eventOf({ messages }: Trace, message: MessageIndex): EventIndex {
 export function bookmarkRows(trace: Trace, options: RowOptions): RowsBookmark {
   const lanes: string[] = [];
   const { subject } = options;
+  const itemKeys = options.toggled.filter(isItemKey).slice(-maxUnfolded);
+  const unfolded = itemKeys.flatMap((key) => bookmarkRow(trace, key) ?? []);
   return {
     options: mapLanes(options, (lane) => (lane in trace.lanes ? lanes.push(laneSignature(trace, lane)) - 1 : undefined)),
     lanes,
     ...(subject?.kind === 'span' && subject.index < trace.spans.count && { subject: bookmarkOf(trace, subject) }),
+    ...(unfolded.length > 0 && { unfolded }),
   };
+}
+
+function bookmarkRow(trace: Trace, key: number): RowBookmark | null {
+  const { kind, index, isRepeat } = itemOfKey(key);
+  if (kind !== 'send') return index < countItems(trace, kind) ? { item: bookmarkOf(trace, { kind, index }), isRepeat } : null;
+  const sender = sendsOf(trace).at(index)?.fact.task ?? -1;
+  if (sender < 0) return null;
+  return { item: bookmarkOf(trace, { kind: 'task', index: sender }), send: positionsOfSends(trace, sender).indexOf(index), isRepeat };
+}
+
+function findRowKey(trace: Trace, { item, send, isRepeat }: RowBookmark): number | null {
+  const found = findBookmark(trace, item);
+  if (found?.kind !== 'task' && found?.kind !== 'span') return null;
+  if (send === undefined) return isRepeat ? repeatKey(found) : itemKey(found);
+  const index = positionsOfSends(trace, found.index).at(send);
+  if (index === undefined) return null;
+  return isRepeat ? repeatKey({ kind: 'send', index }) : sendKey(index);
+}
+
+function positionsOfSends(trace: Trace, sender: TaskIndex): readonly number[] {
+  return sendsOf(trace).flatMap(({ fact }, position) => (fact.task === sender ? [position] : []));
 }
 
 const lanesBySignature = oncePerTrace((trace) => new Map(trace.lanes.map((_, lane) => [laneSignature(trace, lane), lane])));
 
-export function findRows(trace: Trace, { options, lanes, subject }: RowsBookmark): RowOptions {
+export function findRows(trace: Trace, { options, lanes, subject, unfolded = [] }: RowsBookmark): RowOptions {
   const found = subject && findBookmark(trace, subject);
-  return { ...mapLanes(options, (at) => lanesBySignature(trace).get(lanes[at])), ...(found?.kind === 'span' && { subject: found }) };
+  const mapped = mapLanes(options, (at) => lanesBySignature(trace).get(lanes[at]));
+  const toggled = [...mapped.toggled, ...unfolded.flatMap((row) => findRowKey(trace, row) ?? [])];
+  return { ...mapped, toggled, ...(found?.kind === 'span' && { subject: found }) };
 }
 
 /** @param map - returns undefined for a lane to omit */

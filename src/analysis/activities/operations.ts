@@ -52,7 +52,7 @@ export function operationsWithin(trace: Trace, span: SpanIndex): readonly SpanIn
   return byOutermost(trace).get(span) ?? [];
 }
 
-/** The operations that the client of a request has asked for. If there is only one, the request has its name. */
+/** The operations that the client of a request has asked for. The request is named after them. */
 export function requestedOperationsOf(trace: Trace, request: SpanIndex): readonly SpanIndex[] {
   return (byOuter(trace).get(request) ?? []).filter(({ route }) => route >= 0).map(({ span }) => span);
 }

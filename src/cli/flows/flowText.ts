@@ -29,7 +29,7 @@ import {
   titleOfSend,
   whereOf,
 } from '../../report/flowParts.ts';
-import { describeCutOff, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
+import { describeCutOff, describeFurther, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { describeRepeats, nameOfRepeats, titleOfRepeats } from '../../report/repeats.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
@@ -94,12 +94,13 @@ function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
   const failed = [...operations, span, ...further].findLast((each) => failureOfActivity(trace, each) !== null);
   const remarks = [
     describeResponse(trace, span),
+    describeFurther(trace, span, further),
     ...remarksOnFlow(trace, span),
     failed === undefined ? '' : describeFailure(trace, failed, style),
     quote(lineToQuote(activities.flatMap((each) => outputOfActivity(trace, each)))),
   ];
   return [
-    `${titleOfFlow(trace, span)}${further.length === 0 ? '' : ` +${formatCount(further.length)}`}`,
+    titleOfFlow(trace, span),
     whereOf(trace, span),
     resultOfFlow(trace, span),
     formatDuration(durationOfFlow(trace, span)),

@@ -19,10 +19,10 @@ export type ChosenRow =
 
 /** The send of a job or a message. Its caption draws its time in the queue. */
 interface ChosenSend
-  extends Pick<Row, 'label' | 'facts' | 'level' | 'where' | 'location' | 'result' | 'caption' | 'key'>,
+  extends Pick<Row, 'label' | 'facts' | 'level' | 'where' | 'location' | 'result' | 'caption' | 'key' | 'message'>,
     Partial<Pick<Row, 'collapsible'>> {
   readonly kind: 'send';
-  /** The call that has sent it, which a click selects. */
+  /** The call that has sent it, which a click selects if it has no message. */
   readonly sender: TaskIndex;
 }
 

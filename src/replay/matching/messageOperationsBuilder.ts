@@ -273,6 +273,10 @@ export class MessageOperationsBuilder {
   }
 
   /** The result is valid until more rows are added. */
+  handoffFacts(): Iterable<HandoffFact> {
+    return this.#handoffs.keys();
+  }
+
   finish(thread: Omit<ThreadMessages, 'endpoints' | 'operations' | 'links' | 'handoffs'>): ThreadMessages {
     const length = this.#length;
     return {

@@ -1,11 +1,12 @@
 // Replays in which request, job, test or other operation each operation of a thread has run.
 //
-// A request stands for the operations that its client has asked for. It fails if one of them does, and has the name of its only one.
+// A request stands for the operations that its client has asked for. It fails if one of them does, and is named after them.
 
 import { activityCode, spanCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import type { RecordedOperation } from '../../model/trace/attribution.ts';
+import type { TraceTexts } from '../assemble/traceTexts.ts';
 import type { Activities, ActivitySpan } from './activities.ts';
 
 interface Started {
@@ -17,8 +18,8 @@ interface Started {
 }
 
 interface Requested {
-  /** The name of the first one with a record. */
-  readonly name: number;
+  /** Of those with a record. */
+  readonly names: Set<number>;
   /** Includes those without a record. */
   count: number;
   hasFailed: boolean;
@@ -26,15 +27,20 @@ interface Requested {
   route: number | undefined;
 }
 
+/** The name of a batch lists this many of its operations. */
+const maxNamed = 2;
+
 export class Operations {
   readonly #activities: Activities;
+  readonly #texts: TraceTexts;
   readonly #started = new Map<number, Started>();
   /** By the id of a request. */
   readonly #requested = new Map<number, Requested>();
   #next: Observation<'operationOpened'> | undefined;
 
-  constructor(activities: Activities) {
+  constructor(activities: Activities, texts: TraceTexts) {
     this.#activities = activities;
+    this.#texts = texts;
   }
 
   announce(fact: Observation<'operationOpened'>): void {
@@ -56,7 +62,8 @@ export class Operations {
     this.#started.set(id, { span, outer, task, isRequested: fact.isRequested });
     if (outer === 0 || !fact.isRequested) return outer !== 0;
 
-    const requested = entryOf(this.#requested, outer, () => ({ name: span.name, count: 0, hasFailed: false, route: undefined }));
+    const requested = entryOf(this.#requested, outer, () => ({ names: new Set<number>(), count: 0, hasFailed: false, route: undefined }));
+    requested.names.add(span.name);
     requested.count = Math.max(requested.count + 1, fact.requested);
     this.#update(outer);
     return true;
@@ -86,12 +93,20 @@ export class Operations {
     return (this.#activities.spanOf(id)?.endNs ?? Number.NaN) < startNs;
   }
 
+  /** `query list`, or `batch of query badge, query list`. The route of a batch, such as `GET /:id`, says nothing about it. */
+  #nameOf({ names, count }: Requested): number {
+    if (count === 1) return [...names][0];
+    const sorted = Array.from(names, (name) => this.#texts.strings[name]).sort();
+    const listed = sorted.length > maxNamed ? [...sorted.slice(0, maxNamed), '…'] : sorted;
+    return this.#texts.intern(`batch of ${listed.join(', ')}`);
+  }
+
   #update(id: number): void {
     const request = this.#activities.spanOf(id);
     if (request?.kind !== spanCode.request) return void (request && this.#requested.delete(id));
     const requested = this.#requested.get(id)!;
     requested.route ??= request.name;
-    request.name = requested.count === 1 ? requested.name : requested.route;
+    request.name = this.#nameOf(requested);
     if (requested.hasFailed && request.activity.outcome === activityCode.succeeded) request.activity.outcome = activityCode.failed;
   }
 }

@@ -141,7 +141,7 @@ export class ThreadReplay implements Records {
   /** The times in which a synchronous call has waited for a child process. */
   readonly syncChildren: TimeRange[] = [];
   readonly activities: Activities = new Activities();
-  readonly operations: Operations = new Operations(this.activities);
+  readonly operations: Operations;
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
   readonly messages: MessageOperationsBuilder;
@@ -193,6 +193,7 @@ export class ThreadReplay implements Records {
     this.gaps = new ThreadGaps(excerpt === undefined ? 'expired' : 'notLoaded');
     const state = new ThreadTasks(rows);
     this.levels = new Levels(level, rows.texts);
+    this.operations = new Operations(this.activities, rows.texts);
     this.utilization = new LoopUtilization(state);
     this.#ids = new ThreadTexts(rows.texts);
     this.#observations = rows.observations;

@@ -114,7 +114,8 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
     calls: drawn,
     collapsible: isUnfolded || work?.length !== 0,
   };
-  const lane = showsFlows(trace) ? withFlow(index, own, span, work) : own;
+  const hidden = isUnfolded || work === null ? [] : work;
+  const lane = showsFlows(trace) ? withFlow(index, own, span, hidden) : own;
   if (!isUnfolded) return [lane];
   const below = workRows(index, work!, toggled, maxWorkRows);
   const note = noteOnWork(trace, span, below.count);

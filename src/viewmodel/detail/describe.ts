@@ -22,6 +22,7 @@ import { describeSlice, describeTask, describeWait } from './describeTask.ts';
 import type { Description } from './description.ts';
 import { fact } from './description.ts';
 import { waitSentence } from './waitTarget.ts';
+import { whyNoLine } from './whyNoLine.ts';
 
 export function describe(context: OpenTrace, selection: Selection, findings: Findings | null): Detail {
   const { facts, ...rest } = descriptionOf(context.index, selection);
@@ -42,7 +43,8 @@ export function describe(context: OpenTrace, selection: Selection, findings: Fin
     ...(selection.kind === 'task' ? sendsOfTask(context.index.trace, selection.index) : []),
     ...(selection.kind === 'event' ? flowOfEvent(context.index.trace, selection.index) : []),
   ];
-  return { ...description, ...valueFacts(context.index, selection), lead, vectorClock, plain: plainDetail(description, vectorClock) };
+  const noLine = description.source === null ? whyNoLine(context.index, selection) : '';
+  return { ...description, ...valueFacts(context.index, selection), ...(noLine !== '' && { noLine }), lead, vectorClock, plain: plainDetail(description, vectorClock) };
 }
 
 function valueFacts(index: TraceIndex, selection: Selection): Pick<Detail, 'canAskWhy' | 'titleWithoutValues'> {

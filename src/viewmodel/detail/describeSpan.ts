@@ -4,10 +4,11 @@ import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts'
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
-import { packageSenderOf, senderWithoutLine } from '../../analysis/attribution/commandSenders.ts';
+import { packageSenderOf } from '../../analysis/attribution/commandSenders.ts';
 import { describeParts, partsOfCall } from '../../analysis/calls/callParts.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../analysis/calls/retries.ts';
+import { placeOfActivity } from '../../analysis/flows/flowTree.ts';
 import { packageOfStall } from '../../analysis/stalls/stallFrames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
@@ -65,7 +66,9 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
 function sourceOfSpan({ trace }: TraceIndex, span: SpanIndex): Description['source'] {
   const { kind, source, task } = trace.spans;
   if (spanKinds[kind[span]] === 'outgoing') return callerOf(trace, span).location;
-  return senderWithoutLine(trace, commandOfSpan(trace).get(span))?.location ?? sourceOrTask(trace, source[span], task[span]);
+  const own = sourceOrTask(trace, source[span], task[span]);
+  if (commandOfSpan(trace).has(span)) return placeOfActivity(trace, span) ?? own;
+  return own ?? (ownerCodes.has(kind[span]) ? placeOfActivity(trace, span) : null);
 }
 
 function senderFacts({ trace }: TraceIndex, span: SpanIndex): Description['facts'] {

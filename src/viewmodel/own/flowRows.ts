@@ -17,10 +17,11 @@ import type { ChosenRow } from '../../layout/rows/ownRows.ts';
 import { sendKey } from '../../layout/rows/rowKey.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { handlerCodes, ownerCodes, servedCodes, spanCode } from '../../model/codes.ts';
+import { handlerCodes, ownerCodes, servedCodes, spanCode, transportCode } from '../../model/codes.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
-import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { MessageIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import {
@@ -37,10 +38,10 @@ import {
   waitOfSend,
   whereOf,
 } from '../../report/flowParts.ts';
-import { describeCutOff, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
+import { describeCutOff, describeFurther, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { titleOfRepeats } from '../../report/repeats.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
+import { formatDuration } from '../../text/format.ts';
 import { captionOf } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
@@ -72,20 +73,20 @@ export function firstShown(trace: Trace, span: SpanIndex): SpanIndex {
   return hasFlow(trace, first) ? first : span;
 }
 
-/** The lane of the first activity of a flow. `work`: the rest of its waterfall, if that is known. */
-export function withFlow(index: TraceIndex, lane: ItemRow, span: SpanIndex, work: readonly Branch[] | null): ItemRow {
+/** The lane of the first activity of a flow. `hidden`: the rest of its waterfall, if that is known and folded. */
+export function withFlow(index: TraceIndex, lane: ItemRow, span: SpanIndex, hidden: readonly Branch[]): ItemRow {
   const { trace } = index;
   const row = { ...lane, where: whereOf(trace, span) };
   if (!hasFlow(trace, span)) return row;
   const { endNs, hasFailed, isUnfinished, isQueued } = extentOfFlow(trace, span);
-  const further = work?.filter(({ item }) => item.kind === 'span' && servedCodes.has(trace.spans.kind[item.index])).length ?? 0;
+  const further = hidden.flatMap(({ item }) => (item.kind === 'span' && servedCodes.has(trace.spans.kind[item.index]) ? [item.index] : []));
   const caption = captionInFlow(index, span, queueWaitOf(trace, span), lane.caption?.text);
   const rest = endNs > caption.bar.toNs ? [{ fromNs: caption.bar.toNs, toNs: endNs }] : [];
   const isOpen = (isUnfinished || isQueued) && !hasFailed;
-  const text = [...remarksOnFlow(trace, span), caption.text].filter(Boolean).join(' · ');
+  const text = [describeFurther(trace, span, further), ...remarksOnFlow(trace, span), caption.text].filter(Boolean).join(' · ');
   return {
     ...row,
-    label: `${titleOfFlow(trace, span)}${further === 0 ? '' : ` +${formatCount(further)}`}`,
+    label: titleOfFlow(trace, span),
     facts: formatDuration(durationOfFlow(trace, span)),
     result: { text: resultOfFlow(trace, span), isFailure: hasFailed, isRefusal: isOpen },
     caption: { ...caption, text, lines: [...(caption.lines ?? []), ...rest] },
@@ -112,7 +113,8 @@ export function inFlow(index: TraceIndex, row: ItemRow, { item, depth, send }: B
 }
 
 /** Equal sends share a row, which has the longest of their waits. */
-export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], depth: number): SendRow {
+export function sendRow(index: TraceIndex, branches: readonly Branch[], depth: number): SendRow {
+  const { trace } = index;
   const sends = branches.map(({ item }) => sendsOf(trace)[item.index]);
   const waitedUntil = (send: Send): Nanoseconds => {
     const { timeNs } = send.fact;
@@ -123,10 +125,12 @@ export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], dept
   const handlers = sends.flatMap((send) => handlersOfSend(trace, send));
   const endNs = handlers.reduce((latest, span) => Math.max(latest, endOfActivity(trace, span)), sends[0].fact.timeNs);
   const location = sourceLocation(trace, longest.fact.source);
+  const message = messageOfSend(index, longest);
   return {
     kind: 'send',
     key: sendKey(branches[0].item.index),
     sender: longest.fact.task,
+    ...(message !== undefined && { message }),
     label: titleOfRepeats(sends.length, titleOfSend(longest)),
     level: levelInFlow(depth),
     where: longest.fact.library,
@@ -135,6 +139,18 @@ export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], dept
     caption: { text: describeSend(trace, longest), bar, lines: [bar], isError: Boolean(longest.settled?.failure) },
     ...(location && { location: shortLocation(location) }),
   };
+}
+
+/** The message to its first handler. Undefined if it goes straight to its peer, as a remote call does. */
+function messageOfSend({ trace, messages }: TraceIndex, { fact, thread }: Send): MessageIndex | undefined {
+  const own = trace.threads[thread];
+  for (let sequence = countEventsBefore(trace, own, fact.timeNs) + 1; sequence <= own.eventCount; sequence++) {
+    const event = eventAt(own, sequence);
+    if (trace.events.timeNs.at(event) > fact.timeNs) break;
+    const sent = messages.sentBy(event).filter((message) => trace.messages.transport[message] === transportCode.broker);
+    if (sent.length > 0) return sent.toSorted((a, b) => messages.endOf(a) - messages.endOf(b))[0];
+  }
+  return undefined;
 }
 
 /** The sends that have started a flow. */

@@ -20,6 +20,6 @@ export function doubleClick(context: ViewContext, isAtArrowhead = false): void {
 export function revealSelection({ store, links, announcer }: ViewContext): void {
   const step = pictureOf(store.get())?.steps[currentStepOf(store.get())];
   const source = currentFinding(store.get())?.finding.location ?? step?.location ?? store.get().detail?.source ?? null;
-  if (source === null) announcer.showToast(t('No known source location'));
+  if (source === null) announcer.showToast(store.get().detail?.noLine ?? t('No known source location'));
   else links.reveal(source);
 }
