@@ -41,7 +41,7 @@ const maxComparedCalls = 128;
 function writtenName(index: TraceIndex, task: TaskIndex): string {
   const { trace } = index;
   const words = wordsOfCall(trace, task);
-  if (words === '') return numberedName(index, task);
+  if (words === '') return numberedName(index, task, hasTwinWithArguments(index, task) ? '(…)' : '');
   const group = index.groups.get(trace.tasks.lane[task]);
   // The group of an operation of Node.js has those of all lines.
   if (group === undefined || trace.tasks.source[task] === 0) return words;
@@ -50,16 +50,23 @@ function writtenName(index: TraceIndex, task: TaskIndex): string {
   return isAmbiguous ? `${words} #${formatCount(group.ordinalOf(task) + 1)}` : words;
 }
 
+/** A string that is long enough for a password is not recorded, so `brew('coffee')` becomes `brew(…) #2` beside `brew('tea')`. */
+function hasTwinWithArguments({ trace, groups }: TraceIndex, task: TaskIndex): boolean {
+  const twins = groups.get(trace.tasks.lane[task])?.tasks ?? [];
+  if (twins.length > maxComparedCalls || trace.tasks.source[task] === 0) return false;
+  return Array.from(twins).some((twin) => wordsOfCall(trace, twin).endsWith(')'));
+}
+
 /**
  * `fetchPage #12`: the task's name and its number among the tasks of the function on its thread. Without the number if it is the only one,
  * or if it is a promise callback, tick or microtask of Node.js or a library, whose number would mean nothing to the user.
  */
-export function numberedName(index: TraceIndex, task: TaskIndex): string {
+export function numberedName(index: TraceIndex, task: TaskIndex, inputs: string = ''): string {
   const name = displayName(index.trace.strings[index.trace.tasks.name[task]]) || taskKindLabel(index.trace.tasks.kind[task]);
   const group = index.groups.get(index.trace.tasks.lane[task]);
   return group === undefined || group.tasks.length === 1 || isInternalJob(index.trace, task)
     ? name
-    : `${name} #${formatCount(group.ordinalOf(task) + 1)}`;
+    : `${name}${inputs} #${formatCount(group.ordinalOf(task) + 1)}`;
 }
 
 export function isInternalJob({ tasks }: Trace, task: TaskIndex): boolean {

@@ -7,6 +7,7 @@ import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import type { ChainStep, Moment } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
+import { hasOwnName } from '../../analysis/nodes/nameMessages.ts';
 import { peerName } from '../../analysis/peerNames.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
@@ -135,7 +136,7 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: ChainSt
     const peer = peerName(trace, trace.messages.peer[own.select.index]);
     return { ...own, text: t('{0} reached {1} through {2}, linked by its key', messageTitle(trace, own.select.index), receiver, peer) };
   }
-  if (cause < 0 || trace.messages.name[own.select.index] !== 0)
+  if (cause < 0 || hasOwnName(trace, own.select.index))
     return { ...own, text: t('{0} reached {1}', messageTitle(trace, own.select.index), receiver) };
   return { ...own, text: t('message from {0} to {1}', threadName(trace, from.thread), receiver) };
 }

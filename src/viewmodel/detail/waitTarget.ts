@@ -97,7 +97,8 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
     return translatePhrases('for {0}', { ...taskPhrase(index, awaited[wait]), text: t('a promise') });
   if (wakingTask >= 0 && trace.events.kind[waker] === abort) return translatePhrases('until {0} aborted it', taskPhrase(index, wakingTask));
   if (wakingTask >= 0 && wakingTask !== task[wait]) return translatePhrases('for {0}', taskPhrase(index, wakingTask));
-  return translatePhrases('at {0}', keywordOfWait(trace, wait));
+  const keyword = keywordOfWait(trace, wait);
+  return keyword === 'await' ? translatePhrases('for {0}', t('a promise')) : translatePhrases('at {0}', keyword);
 }
 
 /** Describes an `Atomics.wait`: `in Atomics.wait, until release #4 notified it`. */
