@@ -2,6 +2,7 @@
 
 import type { Box } from '../../src/layout/diagram/shapes.ts';
 import type { Tile } from '../../src/layout/geometry.ts';
+import type { TimelinePosition } from '../../src/protocol/timelineSource.ts';
 import type { Theme } from '../theme/theme.ts';
 import { drawCharts } from './drawCharts.ts';
 import { drawCounterScales, drawCounters } from './drawCounters.ts';
@@ -33,6 +34,8 @@ interface Scene {
   /** Null until the first tile has been fetched. */
   readonly tile: Tile | null;
   readonly selectedMessages: ReadonlySet<number>;
+  /** Unless a message or a whole lane is selected. */
+  readonly selectedBar?: TimelinePosition | null;
   /** In logical time: the position of the selected step. */
   readonly selectedStep?: number;
   /** A chain of causes needs the gaps between the threads for its own labels. */
@@ -85,9 +88,9 @@ interface DrawnTexts {
 }
 
 function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale: Scale, theme: Theme): DrawnTexts {
-  const { background, selectedMessages } = scene;
+  const { background, selectedMessages, selectedBar = null } = scene;
   if (scale.folds) {
-    const captions = drawSwimLanes(ctx, tile, selectedMessages, scale, theme);
+    const captions = drawSwimLanes(ctx, tile, { messages: selectedMessages, bar: selectedBar }, scale, theme);
     return { labels: captions, names: captions.map(({ left, top, width }) => ({ x: left, y: top, width, height: tagHeight })) };
   }
   const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };

@@ -1,12 +1,14 @@
 // Finds the timeline item under the pointer.
 
-import type { Tile } from '../../src/layout/geometry.ts';
+import type { Row, Tile } from '../../src/layout/geometry.ts';
 import { hitSpan, hitTest, hitThread } from '../../src/layout/hitTest.ts';
 import { lineOfArrow } from '../../src/layout/steps/drawSteps.ts';
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
-import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.ts';
+import { barHeightOf, middleOf, rowAt, type Scale, timeAt, xOf } from '../draw/scale.ts';
 import { tileOfRow } from '../draw/stickyRows.ts';
 import { foldTile } from '../draw/swimLanes/foldTile.ts';
+import { isThicket } from '../draw/swimLanes/ownArrows.ts';
 import { stepFrameOf } from '../draw/swimLanes/paintSteps.ts';
 import { distanceToSegment, messagePaths, type Segment } from '../draw/threads/messagePaths.ts';
 import { pickInSteps } from './pickStep.ts';
@@ -16,6 +18,24 @@ const tolerance = 4;
 
 export function pickAt(whole: Tile, screen: Scale, x: number, y: number): Selection | null {
   if (screen.picture) return pickInSteps(screen.picture, screen, x, y, tolerance);
+  return pickInTile(whole, screen, x, y) ?? pickCaption(screen, x, y);
+}
+
+/** The thin lines and the outline around a bar belong to its row, such as the time that a job has waited in its queue. */
+function pickCaption(screen: Scale, x: number, y: number): Selection | null {
+  const row = screen.rows[rowAt(screen, y)];
+  if (row?.caption === undefined) return null;
+  const { bar, lines = [], unreadFromNs = bar.fromNs } = row.caption;
+  const isHit = ({ fromNs, toNs }: TimeWindow): boolean => x >= xOf(screen, fromNs) - tolerance && x <= xOf(screen, toNs) + tolerance;
+  return [{ ...bar, fromNs: unreadFromNs }, ...lines].some(isHit) ? (selectionOfRow(row) ?? null) : null;
+}
+
+/** Undefined unless the row was chosen for one item. */
+export function selectionOfRow({ message, item }: Row): Selection | undefined {
+  return message === undefined ? item : { kind: 'message', index: message };
+}
+
+function pickInTile(whole: Tile, screen: Scale, x: number, y: number): Selection | null {
   const row = rowAt(screen, y);
   const { tile, scale } = foldTile(tileOfRow(whole, row), screen);
   const point = { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel };
@@ -23,7 +43,8 @@ export function pickAt(whole: Tile, screen: Scale, x: number, y: number): Select
   if (screen.folds !== undefined) {
     // Arrows lie on top of the swim-lanes, but a short slice at their end must stay within reach.
     const hit = outside <= tolerance ? hitTest(tile, point) : null;
-    return hit?.kind === 'slice' && outside <= 0 ? hit : (pickMessage(tile, scale, x, y) ?? hit);
+    const isBarOnTop = hit !== null && outside <= 0 && (hit.kind === 'slice' || isThicket(tile));
+    return isBarOnTop ? hit : (pickMessage(tile, scale, x, y) ?? hit);
   }
   if (!tile.threads.some((strip) => strip.row === row)) return hitTest(tile, point) ?? pickMessage(tile, scale, x, y);
   // Marks are on the upper edge of a strip, spans just outside of it, and messages in the gaps.

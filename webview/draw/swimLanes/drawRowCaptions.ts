@@ -44,20 +44,23 @@ function write(
   if (text === '' || whole.right < whole.left) return;
   const before = { left: 0, right: whole.left };
   const after = { left: whole.right, right: scale.width };
-  const rooms = [...(part ? [roomOf(part, scale)] : []), after, before, whole];
+  const onBar = roomOf(bar, scale);
+  const isBesideBar = (line: TimeWindow): boolean => line.fromNs >= bar.toNs || line.toNs <= bar.fromNs;
+  const aboveLines = lines.filter(isBesideBar).map((line) => roomOf(line, scale));
+  const rooms = [...(part ? [roomOf(part, scale)] : []), after, before, ...aboveLines, onBar];
   const width = textWidth(ctx, text);
   const room = rooms.find((each) => widthOf(each) >= width) ?? rooms.reduce((most, each) => (widthOf(each) > widthOf(most) ? each : most));
   if (widthOf(room) < Math.min(width, minRoom)) return;
 
   const shown = fitText(ctx, text, widthOf(room));
   const slack = widthOf(room) - textWidth(ctx, shown);
-  const isBeside = room === before || room === after;
+  const isBeside = room === before || room === after || aboveLines.includes(room);
   const indent = room === before ? slack : isBeside ? 0 : slack / 2;
   const x = Math.round(room.left + padding + indent);
   const y = middleOf(scale, row);
   // The whole bar has parts in which code ran, on whose color the text could not be read.
   ctx.fillStyle = theme.background;
-  if (room === whole) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);
+  if (room === onBar) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);
   ctx.fillStyle = isBeside ? theme.dim : theme.foreground;
   if (isError) ctx.fillStyle = theme.alarm;
   ctx.fillText(shown, x, y + 0.5);
@@ -65,7 +68,8 @@ function write(
 
 function drawLine(ctx: CanvasRenderingContext2D, row: number, { left, right }: Room, isDashed: boolean, scale: Scale, theme: Theme): void {
   if (right < left) return;
-  const y = Math.round(middleOf(scale, row));
+  // At the lower edge of the bar, so that a text fits above it.
+  const y = Math.round(barTopOf(scale, row) + barHeightOf(scale, row)) - 1;
   ctx.strokeStyle = theme.warning;
   ctx.lineWidth = 2;
   ctx.setLineDash(isDashed ? [4, 3] : []);

@@ -7,7 +7,7 @@ import { drawSpans } from '../drawSpans.ts';
 import { drawWaits } from '../drawWaits.ts';
 import type { Scale } from '../scale.ts';
 import { drawMarks } from '../threads/drawMarks.ts';
-import { drawArrows, drawSelectedMessages } from '../threads/drawMessages.ts';
+import { drawArrows, drawFaintArrows, drawSelectedMessages } from '../threads/drawMessages.ts';
 import { drawThreadColumns, drawThreadTints } from '../threads/drawThreadStrips.ts';
 import { messagePaths } from '../threads/messagePaths.ts';
 import type { Tag } from '../threads/tags.ts';
@@ -16,12 +16,13 @@ import { drawFolds } from './drawFolds.ts';
 import { drawGiveUps } from './drawGiveUps.ts';
 import { drawRowCaptions } from './drawRowCaptions.ts';
 import { foldTile } from './foldTile.ts';
+import { type ArrowSelection, strongPaths } from './ownArrows.ts';
 
 /** Returns its captions. */
 export function drawSwimLanes(
   ctx: CanvasRenderingContext2D,
   unfolded: Tile,
-  selected: ReadonlySet<number>,
+  selected: ArrowSelection,
   screen: Scale,
   theme: Theme,
 ): readonly Tag[] {
@@ -34,7 +35,10 @@ export function drawSwimLanes(
   drawRowCaptions(ctx, screen, theme);
   drawMarks(ctx, tile, scale, theme);
   const wakeUps = tile.wakeUps ? [{ lines: tile.wakeUps, paths: messagePaths({ ...tile, messages: tile.wakeUps }, scale) }] : [];
-  for (const arrows of [...wakeUps, messages]) drawArrows(ctx, arrows, theme);
-  drawSelectedMessages(ctx, messages, selected, theme);
-  return drawCaptions(ctx, tile, [messages, ...wakeUps], scale, theme);
+  const all = [messages, ...wakeUps];
+  const strong = all.map((arrows) => ({ ...arrows, paths: strongPaths(arrows, selected, tile, screen) }));
+  for (const [at, arrows] of all.entries()) if (strong[at].paths.length < arrows.paths.length) drawFaintArrows(ctx, arrows, theme);
+  for (const arrows of strong.toReversed()) drawArrows(ctx, arrows, theme);
+  drawSelectedMessages(ctx, messages, selected.messages, theme);
+  return drawCaptions(ctx, tile, strong, scale, theme);
 }

@@ -49,7 +49,7 @@ export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: Vi
   }
 }
 
-/** In the swim-lanes, each arrow is strong, and has a dot on the call that sends. */
+/** In the swim-lanes, an arrow is strong, and has a dot on the call that sends. */
 export function drawArrows(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages<ArrowLines>, theme: Theme): void {
   ctx.lineWidth = 1.5;
   for (const path of paths) {
@@ -60,6 +60,17 @@ export function drawArrows(ctx: CanvasRenderingContext2D, { lines, paths }: Visi
     if (lines.fromRow[path.line] >= 0) ctx.arc(path.segments[0].x0, path.segments[0].y0, 2.5, 0, 2 * Math.PI);
     ctx.fill();
   }
+}
+
+/** Only a hint that there is more to select, or to zoom into. */
+export function drawFaintArrows(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages<ArrowLines>, theme: Theme): void {
+  ctx.lineWidth = 1;
+  ctx.globalAlpha = theme.outlined ? 0.4 : 0.12;
+  for (const path of paths) {
+    setColor(ctx, theme.hues[lines.hue[path.line]].fill);
+    drawPath(ctx, path, false);
+  }
+  ctx.globalAlpha = 1;
 }
 
 /** Starts and ends of threads order events as messages do. Their lines are gray and dotted. */

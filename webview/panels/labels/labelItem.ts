@@ -8,6 +8,7 @@ import type { Selection } from '../../../src/protocol/timelineSource.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { type IconName, iconButton } from '../../dom/icons.ts';
+import { selectionOfRow } from '../../input/pick.ts';
 import { cssHue } from '../../theme/theme.ts';
 
 export interface LabelActions {
@@ -130,7 +131,7 @@ function labelButton(className: string, name: IconName, title: string, run: () =
 }
 
 function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void {
-  const selection: Selection = row.item ?? (row.rowInGroup === 0 ? { kind: 'lane', index: row.lane } : { kind: 'task', index: row.task });
+  const selection: Selection = selectionOfRow(row) ?? (row.rowInGroup === 0 ? { kind: 'lane', index: row.lane } : { kind: 'task', index: row.task });
   const isFold = row.lane < 0 || row.key === rowKey('band', row.lane);
   const activate = (): void => (isFold ? actions.toggleCollapsed(row.key) : actions.select(selection, Number(item.dataset.row)));
   const isOnButton = (event: Event): boolean => (event.target as Element).closest('button') !== null;

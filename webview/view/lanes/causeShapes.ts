@@ -13,8 +13,9 @@ type Link = Pick<CauseStep, 'from' | 'to' | 'label' | 'time'>;
 
 export function causeShapes(shown: Shown, scale: Scale): CauseShapes {
   const { causes, pair, reference, rows } = shown;
-  // In logical time, the queues take the place of the strips. Only the two items of a comparison are marked there.
-  if (scale.picture && reference === null) return { boxes: [], segments: [], markers: [] };
+  // The swim-lanes have arrows of their own, and no room for the labels of a chain. Only a comparison is marked there.
+  const areSwimLanes = scale.picture !== undefined || scale.folds !== undefined;
+  if (areSwimLanes && reference === null) return { boxes: [], segments: [], markers: [] };
   const isShown = (point: LanePoint): boolean => stripOf(rows, point) >= 0;
   // The line runs along the lower edge of a strip, where it hides nothing.
   const spotOf = (point: LanePoint): Point => {
@@ -58,7 +59,7 @@ function boxesOf(order: readonly ThreadOrder[], rows: Shown['rows'], scale: Scal
       const events = translateCount(concurrent, 'event', 'events');
       const sentences = isUnknown
         ? [t('order unknown: {0}', events)]
-        : [t('{0} concurrent with the selection', events), t('concurrent: {0}', events)];
+        : [t('{0} that could have happened earlier or later', events), t('concurrent: {0}', events)];
       const texts = threads.length > 1 ? [] : [...sentences, events];
       return [{ x: left, y: barTopOf(scale, row) - 2 + at * height, width: Math.max(2, right - left), height, texts }];
     }),

@@ -90,13 +90,14 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       focusedFor = null;
     },
     paintScene(tile, theme) {
-      const { rows, detail, window, causes } = store.get();
+      const { rows, detail, window, causes, selection, position } = store.get();
       const now = scale();
       const background = { rows, grid: ticksOf(window, width).map(({ at }) => at) };
       const selectedMessages = new Set(detail?.messages);
+      const selectedBar = selection?.kind === 'message' || selection?.kind === 'lane' ? null : position;
       const boxedRows = new Set(causes?.order.filter(({ concurrent }) => concurrent > 0).map((thread) => stripOf(rows, thread)));
       const taken = renderer.drawScene(
-        { background, tile, selectedMessages, selectedStep: currentStepOf(store.get()), hasChain: causes !== null, boxedRows },
+        { background, tile, selectedMessages, selectedBar, selectedStep: currentStepOf(store.get()), hasChain: causes !== null, boxedRows },
         now,
         theme,
       );

@@ -99,7 +99,9 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
       else if (pick !== null) {
         // An arrow spans several rows; everything else belongs to the row that was clicked.
         const part = stepAt(lanes.scale(), x, y);
-        const row = pick.kind === 'message' ? {} : { row: part?.row ?? rowAt(lanes.scale(), y), part };
+        const clicked = part?.row ?? rowAt(lanes.scale(), y);
+        const isArrow = pick.kind === 'message' && store.get().rows[clicked]?.message !== pick.index;
+        const row = isArrow ? {} : { row: clicked, part };
         selected = selecting.select(pick, { reveal: 'no', ...row, reference: referenceOfClick(store.get(), withShift) });
         selected.catch(onError);
       }
