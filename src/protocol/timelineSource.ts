@@ -179,7 +179,12 @@ const isRowOptions: Check<RowOptions> = shape({
   debugged: optional(isDebugHistory),
 });
 
-export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark), unfolded: optional(listOf(isRowBookmark, maxUnfolded)) });
+export const isRowsBookmark: Check<RowsBookmark> = shape({
+  options: isRowOptions,
+  lanes: listOf(text()),
+  subject: optional(isBookmark),
+  unfolded: optional(listOf(isRowBookmark, maxUnfolded)),
+});
 
 /** The parameter checks of each method. The client, the server and all wrappers of a source take their methods from this record. */
 export const sourceMethods: ParameterChecks<TimelineSource> = {

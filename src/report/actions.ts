@@ -165,6 +165,6 @@ export function actionOfLabel(trace: Trace, label: PartLabel, thread: ThreadInde
 }
 
 function nameOfCode(packages: readonly string[]): string {
-  if (packages.length === 0) return t('Node.js or other code');
+  if (packages.length === 0) return t('synchronous code');
   return packages.length === 1 ? t('the package {0}', packages[0]) : t('packages such as {0} and {1}', ...packages);
 }

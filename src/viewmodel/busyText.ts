@@ -12,7 +12,7 @@ import { displayName } from '../text/displayName.ts';
 import { t } from '../text/translate.ts';
 
 function nameOfCode({ name }: BusyCode): string {
-  return name === '' ? t('Node.js or other code') : name;
+  return name === '' ? t('synchronous code') : name;
 }
 
 /** `countPackings, working for PUT /orders/27`. Null if no code with records ran in that time. */

@@ -2,6 +2,7 @@
 
 import { cpuTime, timeByState } from '../../analysis/account/threadStates.ts';
 import { threadHas } from '../../analysis/coverage.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 import { familyName, livesOf, threadFile, threadName } from '../../analysis/threadNames.ts';
 import { recordedTime } from '../../analysis/time/recordedTime.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
@@ -13,7 +14,6 @@ import { t, translateCount } from '../../text/translate.ts';
 import type { Row } from '../geometry.ts';
 import { earlierStartsOf } from '../threads/earlierStarts.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
-import { launchersOf } from '../../analysis/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import type { NewRow, RowBuilder, RowSize } from './rowBuilder.ts';
 import { rowKey } from './rowKey.ts';

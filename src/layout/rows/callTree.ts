@@ -2,9 +2,9 @@
 // callers is a root, because its calls for one route would otherwise be drawn below another.
 
 import { findAncestor } from '../../analysis/ancestors.ts';
+import { serversOf } from '../../analysis/launchers.ts';
 import type { LaneIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { TaskGroup } from '../calls/taskGroup.ts';
-import { serversOf } from '../../analysis/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 
 /** By lane; −1 for a root. */

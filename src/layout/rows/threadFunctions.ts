@@ -1,11 +1,11 @@
 // Sorts the lanes of each thread into user code and the rest, and chooses what the first screen shows of them.
 
+import { launchersOf } from '../../analysis/launchers.ts';
 import { familyKey } from '../../analysis/threadNames.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import { codeOf, taskKinds } from '../../model/vocabulary.ts';
 import { fairLimit } from '../fairLimit.ts';
-import { launchersOf } from '../../analysis/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { type Callers, hysteresis } from './callTree.ts';
 

@@ -1,11 +1,11 @@
 // Folds similar threads into bands if there are too many for a strip each.
 
+import { launchersOf } from '../../analysis/launchers.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyKey, inOrderOfCreation, livesOf } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { earlierStartsOf } from './earlierStarts.ts';
-import { launchersOf } from '../../analysis/launchers.ts';
 
 type Band = readonly ThreadIndex[];
 

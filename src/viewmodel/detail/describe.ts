@@ -44,7 +44,14 @@ export function describe(context: OpenTrace, selection: Selection, findings: Fin
     ...(selection.kind === 'event' ? flowOfEvent(context.index.trace, selection.index) : []),
   ];
   const noLine = description.source === null ? whyNoLine(context.index, selection) : '';
-  return { ...description, ...valueFacts(context.index, selection), ...(noLine !== '' && { noLine }), lead, vectorClock, plain: plainDetail(description, vectorClock) };
+  return {
+    ...description,
+    ...valueFacts(context.index, selection),
+    ...(noLine !== '' && { noLine }),
+    lead,
+    vectorClock,
+    plain: plainDetail(description, vectorClock),
+  };
 }
 
 function valueFacts(index: TraceIndex, selection: Selection): Pick<Detail, 'canAskWhy' | 'titleWithoutValues'> {

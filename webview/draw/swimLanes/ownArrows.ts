@@ -25,7 +25,12 @@ export function isThicket({ messages, wakeUps }: Tile): boolean {
 }
 
 /** Those of the selection. Without one, all of them, unless they are too many. */
-export function strongPaths({ lines, paths }: Arrows, { messages, bar }: ArrowSelection, tile: Tile, screen: Scale): readonly MessagePath[] {
+export function strongPaths(
+  { lines, paths }: Arrows,
+  { messages, bar }: ArrowSelection,
+  tile: Tile,
+  screen: Scale,
+): readonly MessagePath[] {
   if (bar === null && messages.size === 0) return isThicket(tile) ? [] : paths;
   const isOnBar = (row: number, x: number): boolean =>
     row === bar?.row && x >= xOf(screen, bar.fromNs) - reachPixels && x <= xOf(screen, bar.toNs) + reachPixels;

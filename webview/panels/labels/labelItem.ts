@@ -131,7 +131,8 @@ function labelButton(className: string, name: IconName, title: string, run: () =
 }
 
 function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void {
-  const selection: Selection = selectionOfRow(row) ?? (row.rowInGroup === 0 ? { kind: 'lane', index: row.lane } : { kind: 'task', index: row.task });
+  const selection: Selection =
+    selectionOfRow(row) ?? (row.rowInGroup === 0 ? { kind: 'lane', index: row.lane } : { kind: 'task', index: row.task });
   const isFold = row.lane < 0 || row.key === rowKey('band', row.lane);
   const activate = (): void => (isFold ? actions.toggleCollapsed(row.key) : actions.select(selection, Number(item.dataset.row)));
   const isOnButton = (event: Event): boolean => (event.target as Element).closest('button') !== null;

@@ -60,7 +60,11 @@ function propertySection(
   return section(t('Properties'), copy, element('dl', { class: 'properties' }, ...entries));
 }
 
-function heading({ title, kind, source, noLine, lead, canAskWhy }: Detail, { causes, position }: Selected, actions: SelectionActions): HTMLElement {
+function heading(
+  { title, kind, source, noLine, lead, canAskWhy }: Detail,
+  { causes, position }: Selected,
+  actions: SelectionActions,
+): HTMLElement {
   const place = causes === null || position === null ? [kind] : [ownThread(causes), timeText(position, title)];
   const link = source === null ? [] : [' · ', sourceLink(source, actions.reveal, shortLocation(source))];
   const head = pageHeading(title, place.join(' · '), ...link);
