@@ -25,12 +25,17 @@ export const launchersOf: (trace: Trace) => ReadonlySet<ThreadIndex> = oncePerTr
 
 /** Processes that have loaded only packages, with their workers. A test runner is more than a launcher. */
 function toolsAboveUserCode(trace: Trace): readonly ThreadIndex[] {
-  const { threads, spans } = trace;
+  const { threads } = trace;
   const isTool = (thread: ThreadIndex): boolean => threads[thread].hasOnlyPackages === true && !serversOf(trace).has(thread);
-  if (!isTool(0) || spans.kind.includes(spanCode.test)) return [];
+  if (!isTool(0) || hasTests(trace)) return [];
   const programs = [...threads.keys()].filter((thread) => threads[thread].threadId === 0 && threads[thread].hasInstrumentedFile);
   const isInTool = (thread: ThreadIndex): boolean => threads[thread].threadId === 0 || isTool(threads[thread].creator);
   return startersOf(trace, programs).filter((thread) => isTool(thread) && isInTool(thread));
+}
+
+function hasTests({ spans }: Trace): boolean {
+  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.test) return true;
+  return false;
 }
 
 /** The given threads, those that have started them, and the workers of both. */

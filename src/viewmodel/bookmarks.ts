@@ -100,7 +100,7 @@ function findRowKey(trace: Trace, { item, send, isRepeat }: RowBookmark): number
   const found = findBookmark(trace, item);
   if (found?.kind !== 'task' && found?.kind !== 'span') return null;
   if (send === undefined) return isRepeat ? repeatKey(found) : itemKey(found);
-  const index = positionsOfSends(trace, found.index).at(send);
+  const index = found.kind === 'task' ? positionsOfSends(trace, found.index).at(send) : undefined;
   if (index === undefined) return null;
   return isRepeat ? repeatKey({ kind: 'send', index }) : sendKey(index);
 }

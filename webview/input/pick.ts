@@ -31,7 +31,7 @@ function pickCaption(screen: Scale, x: number, y: number): Selection | null {
 }
 
 /** Undefined unless the row was chosen for one item. */
-export function selectionOfRow({ message, item }: Row): Selection | undefined {
+export function selectionOfRow({ message, item }: Pick<Row, 'message' | 'item'>): Selection | undefined {
   return message === undefined ? item : { kind: 'message', index: message };
 }
 

@@ -32,7 +32,7 @@ import {
 import { describeCutOff, describeFurther, remarksOnFlow, resultOfFlow, titleOfFlow } from '../../report/flowState.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { describeRepeats, nameOfRepeats, titleOfRepeats } from '../../report/repeats.ts';
-import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
+import { formatDuration, formatQuantity } from '../../text/format.ts';
 import { cutEnd, printable, widthOf } from '../terminal/printable.ts';
 import type { TextStyle } from '../terminal/style.ts';
 import { formatLocation, moreLines, wrap } from '../terminal/style.ts';

@@ -136,8 +136,9 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: ChainSt
     const peer = peerName(trace, trace.messages.peer[own.select.index]);
     return { ...own, text: t('{0} reached {1} through {2}, linked by its key', messageTitle(trace, own.select.index), receiver, peer) };
   }
-  if (cause < 0 || hasOwnName(trace, own.select.index))
-    return { ...own, text: t('{0} reached {1}', messageTitle(trace, own.select.index), receiver) };
+  const title = messageTitle(trace, own.select.index);
+  if (cause < 0 || trace.messages.route[own.select.index] !== 0) return { ...own, text: t('{0} reached {1}', title, receiver) };
+  if (hasOwnName(trace, own.select.index)) return { ...own, text: t('the message {0} reached {1}', title, receiver) };
   return { ...own, text: t('message from {0} to {1}', threadName(trace, from.thread), receiver) };
 }
 

@@ -2,8 +2,10 @@
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
+import { launchersOf } from '../../analysis/launchers.ts';
 import { type Effect, type EffectKind, effectsOf, sentStatementsOf } from '../../analysis/steps/effects.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
+import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { FindingMarks, RowSubject } from '../../layout/rows/rowLayout.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -12,6 +14,7 @@ import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
+import { t, translateCount } from '../../text/translate.ts';
 import { wholeScope } from '../statistics/scope.ts';
 import { arrowsOf } from '../swimLanes/callArrows.ts';
 import { byStart, startOfCall } from '../swimLanes/shownCalls.ts';
@@ -27,6 +30,8 @@ export const maxSteps = 200;
 const leadingSteps = 20;
 /** Finding the arrows reads all messages. */
 const maxMessages = 20_000;
+/** More names don't fit on a line. */
+const maxNamedThreads = 6;
 
 /** The effects that the notes of a deadlock replace, and those that other notes do. */
 const lockKinds: ReadonlySet<EffectKind> = new Set(['request', 'acquire', 'release']);
@@ -48,7 +53,18 @@ export function involvedRows(index: TraceIndex, subject: Involved, { showsAllSte
   const bands = bandsOf(index, { calls, arrows, steps });
   const cycle = finding?.cycle.map((link) => ({ ...link, task: laneOf(link.task), waitsFor: laneOf(link.waitsFor) })) ?? [];
   const rows = withRequests(index, withPartyNames(bands.rows, cycle), subject);
-  return { ...bands, rows, ...(finding && { finding: { ...finding, cycle } }) };
+  if (finding === undefined) return { ...bands, rows };
+  return { ...bands, rows: [...rows, ...noteOnOtherThreads(trace, rows)], finding: { ...finding, cycle } };
+}
+
+/** A run opens on these lanes, so they say what else has run. Nothing if they show all of its threads. */
+function noteOnOtherThreads(trace: Trace, rows: readonly ChosenRow[]): readonly ChosenRow[] {
+  const threads = inOrderOfCreation(trace).filter((thread) => !launchersOf(trace).has(thread));
+  if (threads.length <= rows.filter(({ kind }) => kind === 'thread').length || threads.length > maxNamedThreads) return [];
+  const processes = translateCount(new Set(threads.map((thread) => trace.threads[thread].pid)).size, 'process', 'processes');
+  const names = threads.map((thread) => threadName(trace, thread)).join(', ');
+  const note = t('The whole run has {0} in {1}: {2}.', translateCount(threads.length, 'thread', 'threads'), processes, names);
+  return [{ kind: 'heading', label: '', note }];
 }
 
 interface ContentOptions {

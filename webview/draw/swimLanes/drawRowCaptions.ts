@@ -39,28 +39,25 @@ function write(
   scale: Scale,
   theme: Theme,
 ): void {
-  const fromNs = Math.min(unreadFromNs ?? bar.fromNs, ...lines.map((line) => line.fromNs));
-  const whole = roomOf({ fromNs, toNs: Math.max(bar.toNs, ...lines.map((line) => line.toNs)) }, scale);
-  if (text === '' || whole.right < whole.left) return;
-  const before = { left: 0, right: whole.left };
-  const after = { left: whole.right, right: scale.width };
-  const onBar = roomOf(bar, scale);
-  const isBesideBar = (line: TimeWindow): boolean => line.fromNs >= bar.toNs || line.toNs <= bar.fromNs;
-  const aboveLines = lines.filter(isBesideBar).map((line) => roomOf(line, scale));
-  const rooms = [...(part ? [roomOf(part, scale)] : []), after, before, ...aboveLines, onBar];
+  const whole = roomOf({ fromNs: unreadFromNs ?? bar.fromNs, toNs: bar.toNs }, scale);
+  const isInView = [whole, ...lines.map((line) => roomOf(line, scale))].some(({ left, right }) => left <= right);
+  if (text === '' || !isInView) return;
+  const before = { left: 0, right: Math.min(whole.left, scale.width) };
+  const after = { left: Math.max(whole.right, 0), right: scale.width };
+  const rooms = [...(part ? [roomOf(part, scale)] : []), after, before, whole];
   const width = textWidth(ctx, text);
   const room = rooms.find((each) => widthOf(each) >= width) ?? rooms.reduce((most, each) => (widthOf(each) > widthOf(most) ? each : most));
   if (widthOf(room) < Math.min(width, minRoom)) return;
 
   const shown = fitText(ctx, text, widthOf(room));
   const slack = widthOf(room) - textWidth(ctx, shown);
-  const isBeside = room === before || room === after || aboveLines.includes(room);
+  const isBeside = room === before || room === after;
   const indent = room === before ? slack : isBeside ? 0 : slack / 2;
   const x = Math.round(room.left + padding + indent);
   const y = middleOf(scale, row);
   // The whole bar has parts in which code ran, on whose color the text could not be read.
   ctx.fillStyle = theme.background;
-  if (room === onBar) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);
+  if (room === whole) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);
   ctx.fillStyle = isBeside ? theme.dim : theme.foreground;
   if (isError) ctx.fillStyle = theme.alarm;
   ctx.fillText(shown, x, y + 0.5);
