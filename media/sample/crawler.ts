@@ -25,7 +25,7 @@ async function crawl(path: string): Promise<void> {
 }
 
 await Promise.all([crawl('/home'), crawl('/news'), crawl('/shop')]);
-console.log(`3 pages of 100 words have ${total} words`);
+console.log(`Counted ${total} of 600 words`);
 
 api.disconnect();
 await reader.terminate();

@@ -83,8 +83,8 @@ describe('a flow', () => {
     const lineOf = ({ level, label, result, facts, caption, note }) =>
       [' '.repeat(level) + label, result?.text, facts, caption?.text, note].filter(Boolean).join(' | ');
     expect(rows.map(lineOf)).toEqual([
-      'POST /early +1 | 202 | 210 ms | responded after 1.00 ms',
-      'POST /orders +3 | 202 | 400 ms | a failed attempt · responded after 1.00 ms',
+      'POST /early | 202 | 210 ms | led to pay/charge · responded after 1.00 ms',
+      'POST /orders | 202 | 400 ms | a failed attempt · responded after 1.00 ms',
       ' order #2 | 0 ns',
       '  job pay/charge | 320 ms | queued 200 ms, while its consumers worked on 1 job',
       '   charge, attempt 1 | failed | 10.0 ms | app.ts:3 threw Error: card declined',
@@ -159,7 +159,7 @@ it.each(['retried', 'skipped'] as const)('the list has the last outcome of a job
     { takes: [1], atMs: 20, attempt: 2 },
   ];
   const trace = traceOfFlows([], attempts);
-  expect(flowList(trace, findFlows(trace, undefined), style)[1]).toMatch(/^pay\/charge \+1 +worker +done/);
+  expect(flowList(trace, findFlows(trace, undefined), style)[1]).toMatch(/^pay\/charge +worker +done/);
 });
 
 describe('a flow that has not ended', () => {
@@ -172,8 +172,8 @@ describe('a flow that has not ended', () => {
     ],
   );
   const states = [
-    ['POST /2 +1', 'unfinished', 'a part has not ended'],
-    ['POST /1 +1', 'queued', 'a failed attempt · a job is presumably still queued'],
+    ['POST /2', 'unfinished', 'a part has not ended'],
+    ['POST /1', 'queued', 'a failed attempt · a job is presumably still queued'],
     ['POST /3', 'queued', 'a job is presumably still queued'],
     ['POST /4', 'queued', 'a job is presumably still queued'],
   ];
@@ -311,6 +311,6 @@ describe('a job without a known sender', () => {
   });
 
   it('has a lane, on which a worker without HTTP opens', () => {
-    expect(lanesOf(trace).map(({ label }) => label)).toEqual(['pay/charge +1', 'pay/charge']);
+    expect(lanesOf(trace).map(({ label }) => label)).toEqual(['pay/charge', 'pay/charge']);
   });
 });

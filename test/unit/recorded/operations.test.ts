@@ -55,11 +55,11 @@ const files = {
 const pathOfRun = () => storedRun({ files, args: ['--level=full', 'app.mjs'], thresholds: noStalls });
 const traceOf = async () => loadTrace(await pathOfRun()).trace;
 
-it('the routes and the sums have each request once, under the name of its only operation', async () => {
+it('the routes and the sums have each request once, under the names of its operations', async () => {
   const trace = await traceOf();
   const time = withoutPauses(timeOfRequests(trace));
   const routes = routesOf(trace, time).routes.map(({ name, count, failed }) => `${name} ${count} ${failed}`);
-  expect(routes.sort()).toEqual(['GET /rpc 1 1', 'query account 1 1', 'query badge 1 1', 'query list 2 0']);
+  expect(routes.sort()).toEqual(['batch of query badge, query list 1 1', 'query account 1 1', 'query badge 1 1', 'query list 2 0']);
   expect(countServed(trace)).toEqual([{ kind: 'request', count: 5, failed: 3 }]);
   expect(sumOf(time.parts, ({ ns }) => ns) / time.ns).toBeCloseTo(1);
 });
@@ -88,7 +88,7 @@ it('diff has a row for the requests with one operation, and one for each operati
   expect(rows.map(({ kind, name, A }) => `${kind} ${name}: ${A!.count} ${A!.commands} ${A!.failed}`).sort()).toEqual([
     'operation query badge: 1 0 1',
     'operation query list: 1 1 0',
-    'request GET /rpc: 1 1 1',
+    'request batch of query badge, query list: 1 1 1',
     'request query account: 1 0 1',
     'request query badge: 1 0 1',
     'request query list: 2 1 0',

@@ -119,7 +119,7 @@ it('the lane of a synchronous test shows that it runs, and that of a skipped tes
   const { slices } = index.trace;
   const drawn = [...slices.task.keys()].filter((slice) => tasks.includes(slices.task[slice]));
   expect(Math.max(...drawn.map((slice) => slices.endNs.at(slice) - slices.startNs.at(slice)))).toBeGreaterThanOrEqual(200e6);
-  expect([computes.caption.text, skipped.caption.text]).toEqual([expect.stringMatching(/^code at an unknown line ran/), '']);
+  expect([computes.caption.text, skipped.caption.text]).toEqual([expect.stringMatching(/^synchronous code ran/), '']);
 });
 
 it('the time of a stall that two functions share is not that of one of them', async () => {
