@@ -37,6 +37,12 @@ it('run records a program in TypeScript, and names its lost update', async () =>
   expect(code).toBe(0);
 });
 
+it('the report of the sample names its race first, and ends with its page', async () => {
+  const sample = join(import.meta.dirname, '../../media/sample/crawler.ts');
+  const { stderr } = await runCli(makeFolder(), 'run', '--html', 'page.html', sample);
+  expect(stderr).toMatch(/^Exit code 0 after [\d.]+\sm?s\.\nerror: An update of total was lost.*^Timeline {2}file:\S+page\.html\n$/ms);
+});
+
 it('check fails for that trace', async () => {
   const { stdout, code } = await runCli((await recorded()).folder, 'check', '--json', 'bank.ctrace');
   expect(JSON.parse(stdout).findings).toContainEqual(expect.objectContaining({ rule: 'read-await-write', severity: 'error' }));

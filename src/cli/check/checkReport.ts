@@ -108,6 +108,8 @@ export interface ReportedFinding {
   readonly cycle?: readonly ReportedParty[];
   /** Set for calls that have overlapped in a database, if nothing shows harm. */
   readonly isUnproven?: true;
+  /** Set if the program has declared it, or a test has provoked it. */
+  readonly isIntended?: true;
   readonly count: number;
   /** Only in a trace of several machines: those of the evidence. */
   readonly machines?: readonly string[];
@@ -287,7 +289,7 @@ export function reportFindings(trace: Trace): ReadonlyMap<string, ReportedFindin
 
 function reportFinding(
   trace: Trace,
-  { rule, severity, message, location, related, cycle, count, evidence, suggestion, isUnproven }: Finding,
+  { rule, severity, message, location, related, cycle, count, evidence, suggestion, isUnproven, isIntended }: Finding,
 ): ReportedFinding {
   const { excerpt } = trace.header;
   const [startNs, endNs] = timeOfEvidence(trace, evidence[0]!);
@@ -300,6 +302,7 @@ function reportFinding(
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     ...(cycle && { cycle: cycle.map(reportParty) }),
     ...(isUnproven && { isUnproven }),
+    ...(isIntended && { isIntended }),
     count,
     ...(machines.length > 0 && { machines }),
     startNs: Math.round(startNs),

@@ -3,6 +3,7 @@
 import { statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
+import { declaredReasonOfLeft } from '../../analysis/declared.ts';
 import { isServingWorker } from '../../analysis/handles/servingWorkers.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
@@ -17,7 +18,7 @@ import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedText } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration } from '../../text/format.ts';
-import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
+import { type CheckReport, caveatsOf, createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
 import { cpuNoteLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
@@ -103,7 +104,7 @@ export function reportRun(
     ...meanwhileSection(report, showPath(result.trace), style),
     ...memoryLines(report, style),
     ...(needsRoomForFindings ? [] : cpuNoteLines(report, style)),
-    ...leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style),
+    ...(declaredReasonOfLeft(trace) === null ? leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style) : []),
     ...(offersOtherStep ? [] : computedLines(report, maxComputed, style)),
     ...missingSection(
       [
@@ -164,6 +165,7 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
   const findings = report.findings.filter(({ isUnproven }) => !isUnproven);
   const first = findings
     .slice(0, maxFindings)
+    .map(asShownInViews)
     .map((finding, index) => ({ ...finding, related: finding.related.slice(0, index === 0 ? 4 : 1) }));
   for (const entry of findingLines(first, style)) {
     if (shown >= minShown && wrappedLines + lines.length + entry.length > maxLines) break;
@@ -171,6 +173,11 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
     shown++;
   }
   return [...lines, ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`)];
+}
+
+/** An intended warning is only information. `check` keeps its severity, which `--fail-on` uses. */
+function asShownInViews(finding: ReportedFinding): ReportedFinding {
+  return finding.isIntended && finding.severity === 'warning' ? { ...finding, severity: 'information' } : finding;
 }
 
 function meanwhileSection({ meanwhile }: CheckReport, trace: string, style: TextStyle): readonly string[] {

@@ -149,7 +149,7 @@ it('tRPC has each procedure with its work and outcome, and none of its input', {
     '  operation mutation items.add: refused with TRPCError [BAD_REQUEST]',
     'request mutation account',
     '  operation mutation account: refused with TRPCError [NOT_FOUND]',
-    `request GET /items.list,badge: ${typeError}`,
+    `request batch of query badge, query items.list: ${typeError}`,
     '  operation query items.list',
     '    command SQLite SELECT items',
     `  operation query badge: ${typeError}`,
