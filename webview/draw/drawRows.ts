@@ -55,7 +55,13 @@ function drawLaneLegend(ctx: CanvasRenderingContext2D, rows: readonly Row[], sca
   const [running, calling, waiting, ready] = swatchesOf(ctx, 'functions', hue, theme);
   const hasStrips = !scale.picture && !rows.some(({ result }) => result !== undefined);
   const [, starved, blocked] = swatchesOf(ctx, 'threads', hue, theme);
-  drawSwatches(ctx, y, [running, ...(scale.picture ? [] : [calling]), waiting, ready, ...(hasStrips ? [starved, blocked] : [])], scale, theme);
+  drawSwatches(
+    ctx,
+    y,
+    [running, ...(scale.picture ? [] : [calling]), waiting, ready, ...(hasStrips ? [starved, blocked] : [])],
+    scale,
+    theme,
+  );
 }
 
 /** The color of the first functions from a row on. They are those of another thread if the main one has none, as under a test runner. */

@@ -9,7 +9,8 @@ import type { StepPicture } from '../../src/layout/steps/stepPicture.ts';
 import { countBefore } from '../../src/model/columns/binarySearch.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
 
-type RowBox = Pick<Row, 'y' | 'height' | 'barTop' | 'barHeight'> & Partial<Pick<Row, 'kind' | 'hue' | 'caption' | 'gaveUp' | 'item' | 'message'>>;
+type RowBox = Pick<Row, 'y' | 'height' | 'barTop' | 'barHeight'> &
+  Partial<Pick<Row, 'kind' | 'hue' | 'caption' | 'gaveUp' | 'item' | 'message'>>;
 
 export interface Scale {
   readonly fromNs: Nanoseconds;

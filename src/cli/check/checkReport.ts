@@ -108,7 +108,7 @@ export interface ReportedFinding {
   readonly cycle?: readonly ReportedParty[];
   /** Set for calls that have overlapped in a database, if nothing shows harm. */
   readonly isUnproven?: true;
-  /** Set if the program has declared it, or a test has provoked it. */
+  /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;
   readonly count: number;
   /** Only in a trace of several machines: those of the evidence. */

@@ -9,7 +9,7 @@ import { emptyTile } from '../../../webview/panels/legend/sampleTiles.ts';
 import { traceOfFlows } from '../../support/drawnFlows.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 
-const attempt = { job: 'pay/:id', takes: [1], ms: 10, fields: { handler: 'new Worker(async …)' } };
+const attempt = { takes: [1], ms: 10, fields: { handler: 'new Worker(async …)' } };
 const trace = traceOfFlows(
   [{ request: 'POST /orders', atMs: 10, sends: [1] }],
   [
@@ -22,7 +22,7 @@ const source = sourceOfTrace(trace);
 const { rows } = await source.rows({ ...newViewOptions, toggled: [itemKey(request)] });
 const rowOf = (label: string) => rows.find((row) => row.label === label)!;
 
-it('a job has the name that its sender has recorded, and the attempts of an anonymous handler have only their numbers', async () => {
+it('the attempts of an anonymous handler have their numbers, and the name of their job', async () => {
   expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(['job pay/charge', 'attempt 1', 'attempt 2']));
   expect((await source.detail(rowOf('attempt 2').item!)).title).toBe('pay/charge');
 });
