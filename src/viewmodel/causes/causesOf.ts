@@ -1,5 +1,6 @@
 // Answers why an item happened when it did, what it led to, and which events have no order with it.
 
+import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import { type CauseChain, type ChainEnd, findCauses } from '../../analysis/causes/findCauses.ts';
 import { type ChainStep, momentOfEvent } from '../../analysis/causes/step.ts';
@@ -112,14 +113,14 @@ function largestCause(index: TraceIndex, wait: WaitIndex, { steps }: CauseChain)
 }
 
 export function ownStep(index: TraceIndex, select: Selection, { step }: Anchor): Causes['own'] {
-  const { spans, strings } = index.trace;
+  const { spans } = index.trace;
   const own = { ...describeStep(index, step), select };
   if (select.kind !== 'span') return own;
   if (isUnanswered(index.trace, select.index)) return { ...own, ...describeUnanswered(index.trace, select.index) };
   return {
     ...own,
     source: null,
-    text: t('{0}: last activity', strings[spans.name[select.index]] || spanKindLabel(spans.kind[select.index])),
+    text: t('{0}: last activity', exactNameOf(index.trace, select.index) || spanKindLabel(spans.kind[select.index])),
   };
 }
 

@@ -75,7 +75,7 @@ const flowsOfShop = [
   ...refusal('query items', 'BAD_USER_INPUT'),
   ...refusal('invalid operation', 'GRAPHQL_PARSE_FAILED'),
   ...refusal('invalid operation', 'GRAPHQL_VALIDATION_FAILED'),
-  `request POST /graphql: ${typeError}`,
+  `request batch of mutation addItem, query badge, …: ${typeError}`,
   '  operation query items',
   '    command SQLite SELECT items',
   `  operation query badge: ${typeError}`,
@@ -102,7 +102,7 @@ describe('GraphQL', { timeout: 120_000 }, () => {
     const { trace, lines, failures } = await run(['graphql.mjs', 'apollo'], [batch, ...input], 'watch');
     expect(omittedActivities(trace, 'operation').count).toBeGreaterThan(0);
     expect(lines).toContain('request query plain');
-    expect(lines.filter((line) => line === 'request POST /graphql')).toHaveLength(1);
+    expect(lines.filter((line) => line === 'request batch of query plain')).toHaveLength(1);
     expect(lines).toContain(`request query badge: ${typeError}`);
     expect(failures).toEqual([expect.stringContaining('query badge failed: TypeError')]);
   });

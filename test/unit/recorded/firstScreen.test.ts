@@ -2,9 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { newViewOptions } from '../../../src/layout/rows.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { spanCode } from '../../../src/model/codes.ts';
+import { involvedRows } from '../../../src/viewmodel/own/involvedRows.ts';
 import { traitsOf } from '../../../src/viewmodel/runTraits.ts';
 import { noStalls } from '../../support/anySpeed.ts';
+import { sampleTrace } from '../../support/sampleTrace.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { traceOfRun } from '../../support/storedRuns.ts';
 
@@ -28,6 +31,13 @@ it('a tool that only starts the program has no lanes', async () => {
 it('a call whose argument was not recorded looks like its twin', async () => {
   const { rows } = await launched();
   expect(rows.map(({ label }) => label).slice(-2)).toEqual(["brew('tea')", 'brew(…) #2']);
+});
+
+it('the lanes of a finding name the threads that they leave out', async () => {
+  const trace = sampleTrace();
+  const calls = [{ name: 'main', tasks: [Array.from(trace.tasks.name).indexOf(trace.strings.indexOf('main'))] }];
+  const { rows } = involvedRows(new TraceIndex(trace), { calls, finding: { failed: [], cycle: [] } });
+  expect(rows.at(-1).note).toBe('The whole run has 4 threads in 2 processes: crawler.ts, reader 1, reader 2, api.ts.');
 });
 
 const serverWith = (client: string) => ({
