@@ -62,14 +62,15 @@ function propertySection(
 
 function heading(
   { title, kind, source, noLine, lead, canAskWhy }: Detail,
-  { causes, position }: Selected,
+  { causes, position, selection }: Selected,
   actions: SelectionActions,
 ): HTMLElement {
   const place = causes === null || position === null ? [kind] : [ownThread(causes), timeText(position, title)];
   const link = source === null ? [] : [' · ', sourceLink(source, actions.reveal, shortLocation(source))];
   const head = pageHeading(title, place.join(' · '), ...link);
   for (const sentence of lead) head.append(element('p', { class: 'lead' }, ...phraseNodes(sentence, actions)));
-  if (noLine !== undefined) head.append(element('p', { class: 'dim' }, noLine));
+  // The ends of a message say who has sent it, and must stay in sight in a low panel.
+  if (noLine !== undefined && selection?.kind !== 'message') head.append(element('p', { class: 'dim' }, noLine));
   if (canAskWhy) {
     const key = element('kbd', { 'aria-hidden': 'true' }, actions.keyOf('why'));
     head.append(button({ class: 'outlined ask-why' }, () => actions.run('why'), t('Where did this value come from?'), key));
