@@ -108,6 +108,8 @@ export interface ReportedFinding {
   readonly cycle?: readonly ReportedParty[];
   /** Set for calls that have overlapped in a database, if nothing shows harm. */
   readonly isUnproven?: true;
+  /** Set if the program has declared that it causes this on purpose. */
+  readonly isIntended?: true;
   readonly count: number;
   /** Only in a trace of several machines: those of the evidence. */
   readonly machines?: readonly string[];
@@ -236,10 +238,12 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
   };
 }
 
-/** Null if a finding explains how the run has ended. A wait that was over does not say why a program still ran when it was killed. */
+/** Null if a finding explains the ending or a wrong result. A wait that was over does not say why a program still ran when it was killed. */
 function clauseOnTime(trace: Trace, run: RunTime): string | null {
   const { ended, durationNs } = trace.header;
-  if (hasCauseOfEnding(trace, collectFindings(trace))) return null;
+  const findings = collectFindings(trace);
+  const hasWrongResult = findings.some((finding) => finding.severity === 'error' && ruleOf(finding).isAboutOrder);
+  if (hasWrongResult || hasCauseOfEnding(trace, findings)) return null;
   const main = mainPartOf(trace, run.parts, durationNs);
   const isKilledAfterWait = ended?.signal && main?.longest.row?.kind === 'wait' && lastWaitOf(run)?.id !== main.id;
   return isKilledAfterWait ? null : describeMainPart(trace, run, durationNs);
@@ -285,7 +289,7 @@ export function reportFindings(trace: Trace): ReadonlyMap<string, ReportedFindin
 
 function reportFinding(
   trace: Trace,
-  { rule, severity, message, location, related, cycle, count, evidence, suggestion, isUnproven }: Finding,
+  { rule, severity, message, location, related, cycle, count, evidence, suggestion, isUnproven, isIntended }: Finding,
 ): ReportedFinding {
   const { excerpt } = trace.header;
   const [startNs, endNs] = timeOfEvidence(trace, evidence[0]!);
@@ -298,6 +302,7 @@ function reportFinding(
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     ...(cycle && { cycle: cycle.map(reportParty) }),
     ...(isUnproven && { isUnproven }),
+    ...(isIntended && { isIntended }),
     count,
     ...(machines.length > 0 && { machines }),
     startNs: Math.round(startNs),

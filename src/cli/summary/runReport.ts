@@ -1,7 +1,9 @@
 // The report that `run` prints after the program has ended: short, so that the program's own output stays on the screen.
 
 import { statSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
+import { declaredReasonOfLeft } from '../../analysis/declared.ts';
 import { isServingWorker } from '../../analysis/handles/servingWorkers.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
@@ -16,7 +18,7 @@ import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedText } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration } from '../../text/format.ts';
-import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
+import { type CheckReport, caveatsOf, createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
 import { cpuNoteLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
@@ -102,7 +104,7 @@ export function reportRun(
     ...meanwhileSection(report, showPath(result.trace), style),
     ...memoryLines(report, style),
     ...(needsRoomForFindings ? [] : cpuNoteLines(report, style)),
-    ...leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style),
+    ...(declaredReasonOfLeft(trace) === null ? leftAfterRun(report, wasStoppedEarly(trace, report), showPath(result.trace), style) : []),
     ...(offersOtherStep ? [] : computedLines(report, maxComputed, style)),
     ...missingSection(
       [
@@ -118,6 +120,7 @@ export function reportRun(
     ...flowLines(trace, style),
     ...fileLines(result, page, style),
     ...nextStepLines(next, style),
+    ...(page === null ? [] : [`${style.colors.heading('Timeline')}  ${pathToFileURL(page)}`]),
   ];
   stream.write(`\n${lines.join('\n')}\n`);
 }
@@ -162,6 +165,7 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
   const findings = report.findings.filter(({ isUnproven }) => !isUnproven);
   const first = findings
     .slice(0, maxFindings)
+    .map(asShownInViews)
     .map((finding, index) => ({ ...finding, related: finding.related.slice(0, index === 0 ? 4 : 1) }));
   for (const entry of findingLines(first, style)) {
     if (shown >= minShown && wrappedLines + lines.length + entry.length > maxLines) break;
@@ -169,6 +173,11 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
     shown++;
   }
   return [...lines, ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`)];
+}
+
+/** An intended warning is only information. `check` keeps its severity, which `--fail-on` uses. */
+function asShownInViews(finding: ReportedFinding): ReportedFinding {
+  return finding.isIntended && finding.severity === 'warning' ? { ...finding, severity: 'information' } : finding;
 }
 
 function meanwhileSection({ meanwhile }: CheckReport, trace: string, style: TextStyle): readonly string[] {
@@ -190,8 +199,6 @@ function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colo
   const size = failure === null ? ` (${formatBytes(statSync(trace).size)})` : '';
   return [
     `${colors.heading('Trace')}     ${showPath(trace)}${size}`,
-    page === null
-      ? colors.dim(`Timeline  ${commandOn(trace, 'export', '-o', 'timeline.html')}`)
-      : `${colors.heading('Timeline')}  ${showPath(page)}`,
+    ...(page === null ? [colors.dim(`Timeline  ${commandOn(trace, 'export', '-o', 'timeline.html')}`)] : []),
   ];
 }

@@ -1,11 +1,11 @@
 // Folds similar threads into bands if there are too many for a strip each.
 
+import { launchersOf } from '../../analysis/launchers.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyKey, inOrderOfCreation, livesOf } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { earlierStartsOf } from './earlierStarts.ts';
-import { launchersOf } from './launchers.ts';
 
 type Band = readonly ThreadIndex[];
 
@@ -14,7 +14,7 @@ const maxStrips = 12;
 const minBandSize = 3;
 
 /**
- * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers of a server, and the other starts that a watcher has replaced.
+ * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers, and the other starts that a watcher has replaced.
  * Folds threads that run the same file; if that
  * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
  */

@@ -39,11 +39,11 @@ function write(
   scale: Scale,
   theme: Theme,
 ): void {
-  const fromNs = Math.min(unreadFromNs ?? bar.fromNs, ...lines.map((line) => line.fromNs));
-  const whole = roomOf({ fromNs, toNs: Math.max(bar.toNs, ...lines.map((line) => line.toNs)) }, scale);
-  if (text === '' || whole.right < whole.left) return;
-  const before = { left: 0, right: whole.left };
-  const after = { left: whole.right, right: scale.width };
+  const whole = roomOf({ fromNs: unreadFromNs ?? bar.fromNs, toNs: bar.toNs }, scale);
+  const isInView = [whole, ...lines.map((line) => roomOf(line, scale))].some(({ left, right }) => left <= right);
+  if (text === '' || !isInView) return;
+  const before = { left: 0, right: Math.min(whole.left, scale.width) };
+  const after = { left: Math.max(whole.right, 0), right: scale.width };
   const rooms = [...(part ? [roomOf(part, scale)] : []), after, before, whole];
   const width = textWidth(ctx, text);
   const room = rooms.find((each) => widthOf(each) >= width) ?? rooms.reduce((most, each) => (widthOf(each) > widthOf(most) ? each : most));
@@ -65,7 +65,8 @@ function write(
 
 function drawLine(ctx: CanvasRenderingContext2D, row: number, { left, right }: Room, isDashed: boolean, scale: Scale, theme: Theme): void {
   if (right < left) return;
-  const y = Math.round(middleOf(scale, row));
+  // At the lower edge of the bar, so that a text fits above it.
+  const y = Math.round(barTopOf(scale, row) + barHeightOf(scale, row)) - 1;
   ctx.strokeStyle = theme.warning;
   ctx.lineWidth = 2;
   ctx.setLineDash(isDashed ? [4, 3] : []);
