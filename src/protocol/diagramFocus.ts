@@ -76,6 +76,7 @@ export const isDiagramOptions: Check<DiagramOptions> = shape({
   unfolded: listOf(isNumber, 1000),
   showsOutput: isBoolean,
   showsClocks: isBoolean,
+  usesLamport: isBoolean,
 });
 
 const targetChecks = [

@@ -1,6 +1,6 @@
 // The canvas of the Messages view, with its pointer gestures.
 
-import { type Dot, type Fold, maxClockRows } from '../../src/layout/diagram/diagram.ts';
+import { clockLengthOf, type Dot, type Fold } from '../../src/layout/diagram/diagram.ts';
 import { drawDiagram } from '../../src/layout/diagram/drawDiagram.ts';
 import {
   clockRowHeight,
@@ -54,12 +54,12 @@ export class DiagramCanvas {
   frameOf({ diagram, range, options }: DiagramState): Frame {
     const { clientWidth: width, clientHeight } = this.element;
     const nodes = diagram?.nodes ?? [];
-    const hasClocks = options.showsClocks && nodes.length <= maxClockRows;
+    const clockLength = clockLengthOf(options, nodes.length);
     const rowHeight = Math.max(
-      hasClocks ? clockRowHeight(nodes.length) : minRowHeight,
+      clockLength > 0 ? clockRowHeight(clockLength) : minRowHeight,
       Math.min(maxRowHeight, Math.floor((clientHeight - margins.top - margins.bottom) / nodes.length)),
     );
-    return { ...range, left: labelWidth(nodes, width), width, rowHeight, rows: nodes.length, hasClocks };
+    return { ...range, left: labelWidth(nodes, width), width, rowHeight, rows: nodes.length, clockLength };
   }
 
   paint(state: DiagramState): void {

@@ -1,7 +1,6 @@
 // The commands of the Messages view, with their actions and buttons.
 
-import { maxClockRows } from '../../src/layout/diagram/diagram.ts';
-import { clockSpacing } from '../../src/layout/diagram/drawClocks.ts';
+import { launcherKey } from '../../src/layout/diagram/diagram.ts';
 import type { Move } from '../../src/protocol/diagramFocus.ts';
 import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
@@ -11,6 +10,7 @@ import { type CommandId, type DiagramCommandId, tooltipOf } from '../input/comma
 import type { ViewContext } from '../panels/viewContext.ts';
 import type { CurrentTrace } from '../view/currentTrace.ts';
 import type { ViewParts } from '../view/showTrace.ts';
+import { createClockChoice } from './clockChoice.ts';
 import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl } from './diagramControl.ts';
 import { showLegend } from './diagramLegend.ts';
@@ -49,7 +49,7 @@ export function createDiagramTools(
       control.zoom(factor, fraction >= 0 && fraction <= 1 ? fraction : fallback);
     };
   const toggleOutput = (): void => void control.reload({ showsOutput: !store.get().options.showsOutput });
-  const toggleClocks = (): void => void switchClocks(context, control, canvas, (factor) => zoom(factor, 0)());
+  const clocks = createClockChoice(context, control, canvas, (factor) => zoom(factor, 0)());
   const actions: Readonly<Record<DiagramCommandId, () => void>> = {
     next: step('next'),
     previous: step('previous'),
@@ -62,7 +62,7 @@ export function createDiagramTools(
     panel: togglePanel,
     fold: toggleFolds,
     output: toggleOutput,
-    clocks: toggleClocks,
+    clocks: clocks.toggle,
     axis: () => void control.reload({ axis: store.get().options.axis === 'real' ? 'logical' : 'real' }),
     zoomIn: zoom(1 / 1.5),
     zoomOut: zoom(1.5),
@@ -79,9 +79,7 @@ export function createDiagramTools(
   const outlined = { class: 'outlined' };
   const folds = button({ ...outlined, title: tooltipOf('fold') }, toggleFolds, t('Fold'));
   const output = button({ ...outlined, title: tooltipOf('output') }, toggleOutput, t('Output'));
-  const clocks = button({ ...outlined, title: tooltipOf('clocks') }, toggleClocks, t('Clocks'));
   store.subscribe(({ options }) => {
-    clocks.ariaPressed = String(options.showsClocks);
     output.ariaPressed = String(options.showsOutput);
     folds.ariaPressed = String(options.folds && options.unfolded.length === 0);
     folds.disabled = options.axis === 'real';
@@ -100,7 +98,8 @@ export function createDiagramTools(
     { class: 'diagram-tools' },
     folds,
     output,
-    clocks,
+    clocks.element,
+    createLauncherButton(control),
     createAcknowledgementButton(control),
     group(...steps),
     find,
@@ -128,20 +127,17 @@ function createAcknowledgementButton(control: DiagramControl): HTMLElement {
   return own;
 }
 
-/** In logical time, also zooms in until each event has room for its clock. */
-async function switchClocks(
-  { announcer }: ViewContext,
-  control: DiagramControl,
-  canvas: DiagramCanvas,
-  zoom: (factor: number) => void,
-): Promise<void> {
-  await control.reload({ showsClocks: !control.store.get().options.showsClocks });
-  const state = control.store.get();
-  const { fromX, toX, left, width, rows } = canvas.frameOf(state);
-  if (!state.options.showsClocks) return;
-  if (rows > maxClockRows) announcer.showToast(t('Too many nodes to write all clocks. Select an event.'));
-  const factor = (width - left) / (toX - fromX) / clockSpacing(state.slice?.dots ?? []);
-  if (state.options.axis === 'logical' && factor < 1) zoom(factor);
+/** It is there only if a node only starts and stops the others. */
+function createLauncherButton(control: DiagramControl): HTMLElement {
+  const title = t('This node only starts and stops the others');
+  const own = button({ class: 'link', hidden: true, title }, () => void control.toggleName(launcherKey));
+  control.store.subscribe(({ diagram, options }, before) => {
+    if (diagram === before.diagram) return;
+    const name = diagram?.launcher ?? '';
+    own.hidden = name === '';
+    own.textContent = options.toggled.includes(launcherKey) ? t('Hide the launcher {0}', name) : t('Show the launcher {0}', name);
+  });
+  return own;
 }
 
 /** Moves the cut through the run, one event at a time. */

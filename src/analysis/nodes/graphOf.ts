@@ -25,9 +25,11 @@ import { FaultDraft } from './addFaults.ts';
 import { addDeliveries, addInstances } from './addInstances.ts';
 import { addSpelledStates } from './addSpelledStates.ts';
 import { GraphDraft } from './graphDraft.ts';
+import { findLauncher } from './launcher.ts';
 import { createPeers, isLost } from './missingEnds.ts';
 import { createNames } from './nameMessages.ts';
 import { acceptDetail, fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
+import { findStateTriggers } from './stateTriggers.ts';
 
 const ofConnections: ReadonlySet<number> = new Set([transportCode.tcp, transportCode.unix]);
 
@@ -75,8 +77,9 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
     hiddenNames: hiddenNamesOf(trace),
     ...(opening?.view === 'messages' && { openingMark: opening.at }),
   };
-  const whole = faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
-  return { ...whole, acknowledgements: findAcknowledgements(trace, whole), hasUnseenSockets: hasUnseenSockets(trace) };
+  const whole = { ...graph, stateTriggers: findStateTriggers(trace, graph), ...(faults && { simulation: faults.finish(graph) }) };
+  const launcher = hasOutput ? graphOf(trace).launcher : findLauncher(trace, whole);
+  return { ...whole, launcher, acknowledgements: findAcknowledgements(trace, whole), hasUnseenSockets: hasUnseenSockets(trace) };
 }
 
 /** Returns the node of each thread. Two threads that have one name at once are two nodes, unless declared messages go by names. */

@@ -79,8 +79,11 @@ export interface NodeMessages {
   readonly values: Int32Array;
 }
 
-/** `handshake`: changes the protocol of a connection. `background`: output, a part of a body, or a message of Node.js itself. `loader`: within a tool such as tsx. */
-export type Aside = 'handshake' | 'background' | 'loader';
+/**
+ * `handshake`: changes the protocol of a connection. `background`: output, a part of a body, or a message of Node.js itself.
+ * `loader`: within a tool such as tsx. `launcher`: of the folded node.
+ */
+export type Aside = 'handshake' | 'background' | 'loader' | 'launcher';
 
 export interface MessageName {
   /** The first one is empty. */
@@ -120,6 +123,10 @@ export interface NodeGraph {
   readonly nodes: readonly GraphNode[];
   /** The nodes that are instances or ports within a thread. */
   readonly innerNodes?: readonly number[];
+  /** The node that only starts and stops the others. */
+  readonly launcher?: number | undefined;
+  /** The launcher, in a graph that has folded it away. */
+  readonly foldedNode?: number;
   readonly points: Points;
   readonly messages: NodeMessages;
   /** By message, for those between the instances of a thread. */
@@ -131,6 +138,8 @@ export interface NodeGraph {
   /** See `ThreadNode.hiddenNames`. */
   readonly hiddenNames?: ReadonlySet<string>;
   readonly states: readonly NodeState[];
+  /** By the point of each change of state: the receive that has caused it, or else the first change of its step, which may be itself. */
+  readonly stateTriggers?: ReadonlyMap<number, number>;
   /** Each is a list of groups of nodes. Empty when all can reach each other again. */
   readonly partitions: readonly (readonly (readonly number[])[])[];
   readonly hasOwnTime: boolean;

@@ -9,7 +9,7 @@ import { watchMissedNames } from '../../model/trace/missedNames.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
 import { UnknownReads } from '../../model/trace/unknownStates.ts';
 import type { FailedTest } from '../failedTest.ts';
-import { type ChangeCause, ChangeCauses } from './changeCauses.ts';
+import { ChangeCauses, type StateStep } from './changeCauses.ts';
 import type { Expectation } from './expectations.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
 
@@ -23,7 +23,7 @@ export interface ClusterFailure {
   /** Of an invariant: the states that violate it, and whether it only had to hold in the end. */
   readonly states?: readonly NamedState[];
   readonly isFinal?: boolean;
-  readonly causes?: readonly ChangeCause[];
+  readonly steps?: readonly StateStep[];
   /** Of an exit: the first failed test in the output of the command. */
   readonly test?: FailedTest;
 }
@@ -103,7 +103,8 @@ export class Judge {
     if (id === undefined && !this.#states.has(key))
       for (const [other, state] of this.#states)
         if (state.name === name && (changes === null || state.hasEnded)) this.#states.delete(other);
-    const before = this.#states.get(key)?.fields;
+    const known = this.#states.get(key);
+    const before = known?.fields;
     if (changes !== null && before !== undefined && Object.keys(changes).every((field) => changes[field] === before[field])) return;
     this.#lastChange = { node: owner, place };
     if (changes === null) return void this.#states.delete(key);
@@ -116,6 +117,9 @@ export class Judge {
       if (known.size < maxValues || this.#wanted.has(String(value))) known.add(String(value));
       if (names?.[field] !== undefined && this.#wanted.has(String(names[field]))) known.add(String(names[field]));
     }
+    // The state of a node that only annotations name would be taken for that of its thread.
+    if (id !== undefined || owner.actsFor.size === 1)
+      this.causes.onChange(subject, known && { ...before, ...known.names }, { ...fields, ...names }, place, this.#stage.nowMs);
     const [first, value] = Object.entries(fields)[0] ?? [];
     if (first === undefined || before?.[first] === value) return;
     this.#stage.note(`${id ?? `name ${name}`} changes its ${first}`);
@@ -144,7 +148,7 @@ export class Judge {
       this.fail('invariant', violated.name, change.node, {
         place: change.place,
         states: violated.states,
-        causes: this.causes.ofRivals(change.node),
+        steps: this.causes.stepsBefore(change.node),
       });
     for (const invariant of this.#invariants)
       if (invariant.concernsEnded && !this.#holds(invariant, [...this.#lastStates.values()])) this.violatedWithEnded.add(invariant.name);

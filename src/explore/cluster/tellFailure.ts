@@ -7,6 +7,8 @@ import type { StorySentence } from '../../model/schedule/report.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
 import { maskSecrets, maskText } from '../../model/texts/secrets.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { NodeState } from '../../model/trace/nodes.ts';
+import type { StateStep } from './changeCauses.ts';
 import type { HeldUp } from './heldUp.ts';
 import type { AppliedFault } from './injector.ts';
 import type { ClusterFailure, NamedState } from './judge.ts';
@@ -29,15 +31,16 @@ const maxLineLength = 200;
 
 const duration = (ms: number): TextValue => ({ ns: Math.round(ms * 1e6) });
 
-/** The sentences of the faults, and of the messages that were held up or overtaken, in the order of the diagram. */
+/** The faults, the messages that were held up or overtaken, and the changes of state that led to a violation, in the order of the diagram. */
 export function tellFaults(
-  run: Pick<ClusterRun, 'applied' | 'nodes' | 'heldUp' | 'overtakings'>,
+  run: Pick<ClusterRun, 'applied' | 'nodes' | 'heldUp' | 'overtakings' | 'failure'>,
   nameOf: NameOf,
 ): readonly StorySentence[] {
   const sentences = [
     ...tellApplied(run, nameOf),
     ...run.heldUp.flatMap((each) => tellHeldUp(each, nameOf)),
     ...run.overtakings.map((each) => tellOvertaking(each, nameOf)),
+    ...(run.failure?.steps ?? []).slice(-maxStates).map((step) => tellStep(step, nameOf)),
   ];
   return sentences.sort((a, b) => (a.sentMs ?? a.atMs) - (b.sentMs ?? b.atMs));
 }
@@ -99,7 +102,7 @@ export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: N
   const sentence = (text: TranslatableText): StorySentence => ({ text, atMs, places: place === null ? [] : [place] });
   const time = duration(atMs);
   const areFaultsOver = applied.length > 0 && applied.every((each) => each.atMs + each.fault.ms <= atMs);
-  if (kind === 'invariant') return sentence(withCauses(describeViolation(failure!, areFaultsOver, nameOf), failure!, nameOf));
+  if (kind === 'invariant') return sentence(describeViolation(failure!, areFaultsOver, nameOf));
   if (kind === 'error')
     return sentence(translatableText('At {0}, {1} ends with an uncaught error: {2}', time, at(name, place), clean(detail)));
   if (test !== undefined)
@@ -130,14 +133,23 @@ export function headlineOf({ kind, detail }: ClusterFailure): string {
   return kind === 'exit' ? `${/^\d/.test(detail) ? 'Exit code' : 'Killed by'} ${detail}` : 'It does not finish';
 }
 
-function withCauses(violation: TranslatableText, { causes = [] }: ClusterFailure, nameOf: NameOf): TranslatableText {
-  return causes
-    .slice(0, maxStates)
-    .reduce(
-      (text, { change, receipt }) =>
-        translatableText('{0} Just before {1}, {2}.', text, cleanText(change), describeEvent(receipt, [], nameOf)),
-      violation,
-    );
+function tellStep({ node, atMs, before, after, place, cause }: StateStep, nameOf: NameOf): StorySentence {
+  const changed = Object.entries(after).filter(([field, value]) => value !== before?.[field]);
+  const change = at(describeFields(Object.fromEntries(changed)), place);
+  const places = [cause?.receipt.message!.place ?? [], place ?? []].flat();
+  if (cause === undefined) {
+    const event = translatableText('{0} changes to {1}', nameOf(node), change);
+    return { text: translatableText('At {0}, {1}.', duration(atMs), event), atMs, places };
+  }
+  const { receipt, senderStep } = cause;
+  const told = translatableText('At {0}, {1}, and changes to {2}.', duration(atMs), describeEvent(receipt, [], nameOf), change);
+  if (senderStep === undefined) return { text: told, atMs, places };
+  const text = translatableText('{0} When {1} sent it, it had {2}.', told, nameOf(receipt.sender), describeFields(senderStep.after));
+  return { text, atMs, places };
+}
+
+function describeFields(fields: NodeState): string {
+  return cleanText(Object.entries(fields).map(([field, value]) => `${field} = ${value}`).join(', '));
 }
 
 function describeViolation(
@@ -146,9 +158,7 @@ function describeViolation(
   nameOf: NameOf,
 ): TranslatableText {
   const describe = ({ owner, name, fields, names }: NamedState): string =>
-    `${name === '' || name === owner.name ? nameOf(owner) : name}: ${Object.entries(fields)
-      .map(([field, value]) => `${field} = ${names?.[field] ?? value}`)
-      .join(', ')}`;
+    `${name === '' || name === owner.name ? nameOf(owner) : name}: ${describeFields({ ...fields, ...names })}`;
   const listed = cleanText([...states.slice(0, maxStates).map(describe), ...(states.length > maxStates ? ['…'] : [])].join('; ')) || '–';
   if (isFinal && !areFaultsOver) return translatableText('At {0}, "{1}" still does not hold ({2}).', duration(atMs), detail, listed);
   if (isFinal) return translatableText('At {0}, the faults are over, but "{1}" does not hold ({2}).', duration(atMs), detail, listed);

@@ -5,6 +5,7 @@ import { pastOf } from '../../analysis/nodes/cuts.ts';
 import { type FinalSilence, findFinalSilence } from '../../analysis/nodes/finalSilence.ts';
 import { graphOf, graphWithOutputOf } from '../../analysis/nodes/graphOf.ts';
 import { type Failure, findLastFailure } from '../../analysis/nodes/lastFailure.ts';
+import { withFoldedLauncher } from '../../analysis/nodes/launcher.ts';
 import { fateCode, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { t, translateText } from '../../text/translate.ts';
@@ -12,7 +13,7 @@ import { grayHue, hueOfThread } from '../hue.ts';
 import { type BandLabel, labelStates } from './bandLabels.ts';
 import { chooseNames } from './chooseNames.ts';
 import { type Chosen, choosePoints, shownCode } from './choosePoints.ts';
-import type { Band, Diagram, DiagramName, DiagramOptions, Extent, Fold, Highlight, Partition, Silence, Violation } from './diagram.ts';
+import { type Band, type Diagram, type DiagramName, type DiagramOptions, type Extent, type Fold, type Highlight, launcherKey, type Partition, type Silence, type Violation } from './diagram.ts';
 import { placeFaults } from './faultMarks.ts';
 import { type Placed, placeInLogicalTime, placeInRealTime } from './placePoints.ts';
 
@@ -55,11 +56,12 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
 
 /** O(points log points). */
 export function arrange(
-  graph: NodeGraph,
+  whole: NodeGraph,
   options: DiagramOptions,
   violated: readonly Failure[] = [],
   silence: FinalSilence | null = null,
 ): Arrangement {
+  const graph = options.toggled.includes(launcherKey) ? whole : withFoldedLauncher(whole);
   const [names, labels] = [chooseNames(graph, options.toggled), labelStates(graph)];
   const injected = graph.simulation?.faults.map(({ point }) => point) ?? [];
   const chosen = choosePoints(graph, names, labels, options, [...violated.map(({ points }) => points[0]), ...injected]);
@@ -98,6 +100,7 @@ export function arrange(
   const diagram: Diagram = {
     axis: options.axis,
     nodes,
+    ...(graph.launcher !== undefined && { launcher: graph.nodes[graph.launcher].name }),
     omittedNodes: chosen.omittedNodes,
     silentNodes: countSilentNodes(graph),
     names,

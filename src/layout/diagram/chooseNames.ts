@@ -19,6 +19,7 @@ const asideTexts: Readonly<Record<Aside, string>> = {
   handshake: translatable('handshake'),
   background: translatable('output and other bytes'),
   loader: translatable('messages of the loader'),
+  launcher: translatable('messages of the launcher'),
 };
 
 /**

@@ -87,7 +87,7 @@ function markPoints({ points, messages, nodes }: NodeGraph, names: readonly Diag
 
 /**
  * An end is drawn with its arrow if both nodes have rows. So is an end while others go on, which needs no arrow. A creation and a start
- * are always drawn, because the other node can get its row later, and that must change no clock.
+ * are always drawn, because the other node can get its row later.
  */
 function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGraph, rowOf: Int32Array, shown: Uint8Array): void {
   const hasRow = (point: number): boolean => point >= 0 && rowOf[node[point]] >= 0;
@@ -104,7 +104,7 @@ function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGra
 
 /** Of the nodes that have something to show, those that went down, and then the busiest. The ends of the others are hidden. */
 function chooseRows(
-  { points, messages, nodes: all, simulation }: NodeGraph,
+  { points, messages, nodes: all, simulation, foldedNode }: NodeGraph,
   names: readonly DiagramName[],
   shown: Uint8Array,
 ): Pick<Chosen, 'nodes' | 'rowOf' | 'omittedNodes'> {
@@ -118,7 +118,7 @@ function chooseRows(
   }
   // A server can be broken before it has done anything.
   const listens = (node: number): boolean => simulation?.nodes[node].isServer === true;
-  const active = [...all.keys()].filter((node) => counts[node] > 0 || listens(node));
+  const active = [...all.keys()].filter((node) => node !== foldedNode && (counts[node] > 0 || listens(node)));
   const wentDown = new Uint8Array(all.length);
   for (let point = 0; point < points.count; point++) if (points.kind[point] === pointCode.down) wentDown[points.node[point]] = 1;
   const busiest = active.toSorted((a, b) => wentDown[b] - wentDown[a] || counts[b] - counts[a]).slice(0, maxRows);

@@ -17,8 +17,10 @@ export interface DiagramOptions {
   readonly unfolded: readonly Nanoseconds[];
   /** Whether the lines that nodes print are marks. */
   readonly showsOutput: boolean;
-  /** Whether each event has its vector clock below it. */
+  /** Whether each event has its clock below it. */
   readonly showsClocks: boolean;
+  /** Whether these are Lamport timestamps, and not vector clocks. */
+  readonly usesLamport: boolean;
 }
 
 export const defaultDiagramOptions: DiagramOptions = {
@@ -28,10 +30,21 @@ export const defaultDiagramOptions: DiagramOptions = {
   unfolded: [],
   showsOutput: false,
   showsClocks: false,
+  usesLamport: false,
 };
+
+/** Brings the launcher back if it is among {@link DiagramOptions.toggled}. It is the key of the name that its folded messages have. */
+export const launcherKey = '\nlauncher';
 
 /** The clocks of more nodes are too high to write them at every event. */
 export const maxClockRows = 16;
+
+/** The number of entries of the clocks that are written below the events; 0 if there are none. */
+export function clockLengthOf({ showsClocks, usesLamport }: DiagramOptions, rows: number): number {
+  if (!showsClocks) return 0;
+  if (usesLamport) return 1;
+  return rows <= maxClockRows ? rows : 0;
+}
 
 export interface Extent {
   readonly fromX: number;
@@ -63,6 +76,8 @@ export interface Diagram extends Extent {
   readonly nodes: readonly string[];
   /** By row: the color that its thread has in the timeline. */
   readonly hues?: readonly number[];
+  /** The name of the node that only starts and stops the others, whether it is folded or not. */
+  readonly launcher?: string;
   /** The number of nodes that have no row, because there are too many. */
   readonly omittedNodes: number;
   /** The number of nodes within threads that are at neither end of any message. */
@@ -146,7 +161,7 @@ export interface Dot {
   /** Of a send: its values, such as `(2, yes)`. */
   readonly values: string;
   readonly text: string;
-  /** By row. Only with {@link DiagramOptions.showsClocks}, and up to {@link maxClockRows} rows. */
+  /** See {@link clockLengthOf}. A point that clocks don't count has none. */
   readonly clock?: readonly number[];
 }
 
@@ -229,6 +244,8 @@ export interface DiagramSlice extends Extent {
 export interface Order {
   readonly point: number;
   readonly clock: readonly number[];
+  /** Set if the view shows Lamport timestamps. */
+  readonly lamport?: number;
   /** By row: the last point in its past, and the first one in its future. */
   readonly past: readonly number[];
   readonly future: readonly number[];

@@ -23,15 +23,18 @@ export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, orde
   return [line, { sign, kind: 'polygon', points: headOf(points), ink }];
 }
 
+export function isIndirect({ kind }: Pick<Link, 'kind'>): boolean {
+  return kind === 'indirect' || kind === 'connect';
+}
+
 /** An indirect arrow has an open head. */
 export function linkShapes(link: Link, frame: Frame, order: Order | null, route: Route): readonly SignedShape[] {
-  const { kind, fromX, toX, fromRow, toRow, cause, effect } = link;
+  const { fromX, toX, fromRow, toRow, cause, effect } = link;
   const points = route([pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)], link);
   const width = cause === order?.point || effect === order?.point ? 2.4 : 1.4;
-  const isIndirect = kind === 'indirect' || kind === 'connect';
-  const ink = isIndirect ? 'accent' : 'dim';
+  const ink = isIndirect(link) ? 'accent' : 'dim';
   const line: Shape = { kind: 'line', points, ink, width, dash: 'dotted' };
-  return isIndirect
+  return isIndirect(link)
     ? signed('indirect', line, { kind: 'line', points: headOf(points), ink, width: 1.2 })
     : signed('life', line, { kind: 'polygon', points: headOf(points), ink });
 }

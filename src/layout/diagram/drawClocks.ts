@@ -1,4 +1,4 @@
-// Writes the vector clock below each event, as a column whose numbers have the order of the rows.
+// Writes the clock below each event: a vector as a column whose numbers have the order of the rows, or a Lamport timestamp.
 
 import { t } from '../../text/translate.ts';
 import type { Diagram, DiagramSlice, Dot, Order } from './diagram.ts';
@@ -25,6 +25,7 @@ export function clockShapes(
   frame: Frame,
   order: Order | null,
   top: number,
+  hasHiddenOrder: boolean,
 ): readonly SignedShape[] {
   const shapes: SignedShape[] = [];
   const freeFrom = new Array<number>(frame.rows).fill(Number.NEGATIVE_INFINITY);
@@ -37,11 +38,14 @@ export function clockShapes(
     if (!hasRoom) continue;
     freeFrom[row] = x + width / 2 + 1;
     for (const entry of clock.keys()) room.reserve(x, y + (entry + 0.5) * clockSizes.entry, width);
-    shapes.push(...signed('clock', ...columnShapes(clock, row, x, y, point === order?.point)));
+    const isLamport = clock.length < frame.rows;
+    const column = columnShapes(clock, isLamport ? 0 : row, x, y, point === order?.point);
+    shapes.push(...(isLamport ? signed('lamport', ...column.filter(({ kind }) => kind !== 'line')) : signed('clock', ...column)));
   }
   const notes = [
     !isComplete && t('Zoom in to see all clocks.'),
-    shapes.length > 0 && diagram.hasFolds && t('Vector clocks also count the collapsed events.'),
+    shapes.length > 0 && diagram.hasFolds && t('Clocks also count the collapsed events.'),
+    shapes.length > 0 && hasHiddenOrder && t('Hidden messages order some events, which the clocks do not show.'),
   ];
   room.add(notes.filter(Boolean).join(' '), 'accent', [[frame.left, top]]);
   return shapes;

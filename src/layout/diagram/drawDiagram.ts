@@ -1,8 +1,8 @@
 // Turns a slice of a diagram into shapes, from the back to the front.
 
 import { grayHue } from '../hue.ts';
-import type { Diagram, DiagramSlice, Extent, Order, Violation } from './diagram.ts';
-import { arrowShapes, dotShapes, linkShapes } from './drawArrows.ts';
+import type { Diagram, DiagramSlice, Extent, Link, Order, Violation } from './diagram.ts';
+import { arrowShapes, dotShapes, isIndirect, linkShapes } from './drawArrows.ts';
 import { labelShapes } from './drawLabels.ts';
 import { pauseShapes } from './faultMarks.ts';
 import { routeBeside } from './passBeside.ts';
@@ -13,13 +13,11 @@ const bandHeight = 18;
 export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly SignedShape[] {
   const isVisible = ({ fromX, toX }: Extent): boolean => toX >= frame.fromX && fromX <= frame.toX;
   const dots = slice.dots.filter(({ x }) => isVisible({ fromX: x, toX: x }));
+  const links = slice.links.filter(isVisible);
   const visible = {
     ...slice,
     dots,
-    // They explain clocks and orders. Without these, they would only bring back what the user has hidden.
-    links: slice.links.filter(
-      (link) => isVisible(link) && (link.kind === 'start' || link.kind === 'end' || frame.hasClocks || order !== null),
-    ),
+    links: links.filter((link) => !isIndirect(link) || ordersSelection(link, order)),
     bands: slice.bands.filter(isVisible),
     folds: slice.folds.filter(isVisible),
     partitions: slice.partitions.filter(isVisible),
@@ -36,7 +34,7 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     ...arrows,
     ...dots.flatMap((dot) => dotShapes(dot, frame, order)),
     ...diagram.violations.filter(({ x, row }) => row >= 0 && isVisible({ fromX: x, toX: x })).map((each) => violationFrame(each, frame)),
-    ...labelShapes(diagram, visible, frame, order),
+    ...labelShapes(diagram, visible, frame, order, links.some(isIndirect)),
     { sign: 'line', kind: 'box', x: 0, y: 0, width: frame.left, height: heightOf(frame), ink: 'background', style: 'filled' },
     ...(diagram.hues ?? []).map((hue, row): SignedShape => {
       const y = middleOf(frame, row);
@@ -53,6 +51,11 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
       }),
     ),
   ];
+}
+
+/** Any other indirect arrow would only bring back what is hidden. */
+function ordersSelection({ cause, effect, fromRow, toRow }: Link, order: Order | null): boolean {
+  return order !== null && (effect <= order.past[toRow] || cause >= order.future[fromRow]);
 }
 
 function backdrop({ bands, folds, breaks, partitions }: DiagramSlice, frame: Frame): readonly SignedShape[] {

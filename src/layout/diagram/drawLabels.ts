@@ -26,10 +26,11 @@ const maxEarlyMarkLength = 24;
 /** Below more rows, a label may be scrolled out of view. */
 const maxRowsInView = 10;
 
-export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly SignedShape[] {
+/** `hasHiddenOrder`: whether the range has an indirect arrow, drawn or not. */
+export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null, hasHiddenOrder: boolean): readonly SignedShape[] {
   const room = new LabelRoom(frame);
   const [top, bottom] = [margins.top / 2 - 2, bottomOf(frame) + 9];
-  const clocks = frame.hasClocks ? clockShapes(room, diagram, slice, frame, order, top) : [];
+  const clocks = frame.clockLength ? clockShapes(room, diagram, slice, frame, order, top, hasHiddenOrder) : [];
   const centered = (x: number, text: string): number => pixelOf(frame, x) - textWidth(text) / 2;
   const offsets = [labelOffset, ...(frame.rowHeight >= 70 ? [labelOffset + 12] : [])].flatMap((offset) => [-offset, offset]);
   const around = (x: number, row: number, text: string): [number, number][] =>
@@ -52,7 +53,7 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   }
   addFaultLabels(room, diagram, frame);
   const selected = slice.dots.find(({ point }) => point === order?.point);
-  const clock = order !== null && order.clock.length <= 8 ? `[${order.clock.join(', ')}]` : '';
+  const clock = order === null ? '' : clockText(order);
   // At a violation, the state matters more than the clock.
   if (selected !== undefined && !diagram.violations.some(({ x, row }) => x === selected.x && row === selected.row))
     room.add(clock, 'accent', around(selected.x, selected.row, clock), true);
@@ -93,6 +94,11 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   return [...clocks, ...room.shapes];
 }
 
+function clockText({ clock, lamport }: Order): string {
+  if (lamport !== undefined) return String(lamport);
+  return clock.length <= 8 ? `[${clock.join(', ')}]` : '';
+}
+
 function addSilenceLabels(room: LabelRoom, { silence }: Diagram, frame: Frame, top: number): void {
   if (silence === undefined || silence.toX <= Math.max(silence.fromX, frame.fromX)) return;
   const left = pixelOf(frame, silence.fromX) + 6;
@@ -130,7 +136,7 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
     const text =
       [band.text, band.text.split(' · ')[0]].find((each) => isLast || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
-    if (frame.hasClocks) places.push([x + 2, y - labelOffset]);
+    if (frame.clockLength) places.push([x + 2, y - labelOffset]);
     // Text is hard to read on hatching.
     if (free !== undefined) places.splice(band.isDown ? 1 : 0, 0, [free + 10, y]);
     [text, text.split(' · ')[0]].some((each) => room.add(each, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue));

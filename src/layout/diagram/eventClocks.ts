@@ -2,7 +2,6 @@
 
 import { graphOf } from '../../analysis/nodes/graphOf.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
-import { eventCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -33,8 +32,6 @@ export function clockAt(trace: Trace, event: EventIndex, message: MessageIndex =
   // One write can hold several messages, each with a point of its own.
   let point = message < 0 ? -1 : (messages.send[messages.row.indexOf(message)] ?? -1);
   if (!isEvent(arrangement, point)) point = points.event.findIndex((each, at) => each === event && isEvent(arrangement, at));
-  // The end of a thread is counted once its parent sees it, which a parent at a breakpoint has yet to do.
-  if (point < 0 && trace.header.ended === null && trace.events.kind[event] === eventCode.exit) return [];
   if (point < 0) point = points.event.findLastIndex((_, at) => isEvent(arrangement, at) && isEarlier(at));
   const own = arrangement.rowOf[points.node[point]];
   const clock = clocksOf(arrangement, [point]).get(point)!;

@@ -76,7 +76,12 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
     detail: translatable('This includes a stop that the parent requested.'),
     scene: dot('end'),
   },
-  state: { section: 'events', name: translatable('change of state'), scene: dot('state') },
+  state: {
+    section: 'events',
+    name: translatable('change of state'),
+    detail: translatable('Clocks count it only if no message that is shown has caused it.'),
+    scene: dot('state'),
+  },
   mark: {
     section: 'events',
     name: translatable('mark'),
@@ -96,7 +101,13 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
     detail: translatable(
       'For each node, take the maximum of the previous event and of those whose arrows end here. Then add 1 to the bold entry.',
     ),
-    scene: { dots: [{ ...event, clock: [2, 1] }], frame: { hasClocks: true, rows: 2, rowHeight: 0 }, belowLine: 24 },
+    scene: { dots: [{ ...event, clock: [2, 1] }], frame: { clockLength: 2, rows: 2, rowHeight: 0 }, belowLine: 24 },
+  },
+  lamport: {
+    section: 'events',
+    name: translatable('Lamport timestamp'),
+    detail: translatable('Take the maximum of the previous event and of those whose arrows end here, and add 1.'),
+    scene: { dots: [{ ...event, clock: [3] }], frame: { clockLength: 1, rows: 2, rowHeight: 0 }, belowLine: 18 },
   },
   message: {
     section: 'arrows',
@@ -122,8 +133,8 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   indirect: {
     section: 'arrows',
     name: translatable('events that are ordered by something hidden'),
-    detail: translatable('For example, a hidden message. It appears while a clock is shown.'),
-    scene: { ...link('indirect'), order: {} },
+    detail: translatable('For example, a hidden message. It appears for the selected event, and changes no clock.'),
+    scene: { ...link('indirect'), order: { past: [1, 1] } },
   },
   selected: {
     section: 'order',

@@ -88,7 +88,7 @@ export function drawSample({ diagram, frame: own, order, belowLine, ...slice }: 
   const selection = order && { point: -1, clock: [], past: [], future: [], cutX: [], ...order };
   const shapes = drawDiagram({ ...emptyDiagram, ...diagram }, { ...emptySlice, ...slice }, frame, selection ?? null);
   return {
-    shapes: shapes.filter(({ sign }) => (belowLine === undefined ? sign !== undefined : sign === 'clock')),
+    shapes: shapes.filter(({ sign }) => (belowLine === undefined ? sign !== undefined : sign === 'clock' || sign === 'lamport')),
     middleY: margins.top + frame.rowHeight / 2 + (belowLine ?? 0),
   };
 }

@@ -5,12 +5,14 @@ import { possibleOrder } from '../../analysis/nodes/untracedPeers.ts';
 import type { Arrangement } from './arrange.ts';
 import { shownCode } from './choosePoints.ts';
 import type { Order } from './diagram.ts';
-import { isEvent } from './drawnClocks.ts';
+import { drawnGraphOf, isEvent, lamportTimesOf } from './drawnClocks.ts';
 
 export interface CountedOrder extends Order {
   readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number; readonly unknown?: number };
   /** The number of folded events that its clock counts. */
   readonly folded: number;
+  /** The number of events before or after it to which no drawn arrows lead. */
+  readonly orderedByHidden: number;
 }
 
 /** The clock is that of `clocksOf`, but takes no time for each row. `cut`: see `pastOf`. O(points). */
@@ -18,16 +20,20 @@ export function orderOf(arrangement: Arrangement, point: number, cut: Int32Array
   const { graph, shown, rowOf, nodes, x, fromX } = arrangement;
   const { count, node } = graph.points;
   const [past, future] = [pastOf(graph, [point]), futureOf(graph, point)];
+  const drawn = drawnGraphOf(arrangement);
+  const [drawnPast, drawnFuture] = [pastOf(drawn, [point]), futureOf(drawn, point)];
   const clock = nodes.map(() => 0);
   const counts = { before: 0, concurrent: 0, after: 0 };
   const possible = possibleOrder(graph, point, past, future);
-  let [folded, unknown] = [0, 0];
+  let [folded, unknown, orderedByHidden] = [0, 0, 0];
   for (let other = 0; other < count; other++) {
     if (!isEvent(arrangement, other)) continue;
     const isPast = other <= past[node[other]];
-    if (isPast) clock[rowOf[node[other]]]++;
-    if (isPast && shown[other] === shownCode.folded) folded++;
+    const isCounted = other <= drawnPast[node[other]];
+    if (isCounted) clock[rowOf[node[other]]]++;
+    if (isCounted && shown[other] === shownCode.folded) folded++;
     const order = isPast ? 'before' : other >= future[node[other]] ? 'after' : 'concurrent';
+    if (order !== 'concurrent' && !isCounted && other < drawnFuture[node[other]]) orderedByHidden++;
     if (order === 'concurrent' && (other <= possible.past[node[other]] || other >= possible.future[node[other]])) unknown++;
     else if (other !== point) counts[order]++;
   }
@@ -39,8 +45,10 @@ export function orderOf(arrangement: Arrangement, point: number, cut: Int32Array
   return {
     point,
     clock,
+    ...(arrangement.options.usesLamport && { lamport: lamportTimesOf(arrangement)[point] }),
     counts,
     folded,
+    orderedByHidden,
     past: byRow(past),
     future: byRow(future),
     cutX: byRow(cut).map((last) => x[last] ?? fromX),

@@ -34,7 +34,7 @@ export type Shape =
 export type Sign =
   | ('line' | 'band' | 'downBand' | 'pause' | 'partition' | 'healed' | 'silence' | 'finalSilence' | 'fold' | 'density')
   | ('message' | 'reply' | 'lost' | 'pending' | 'inDoubt' | 'life' | 'indirect')
-  | ('event' | 'state' | 'mark' | 'lineEnd' | 'down' | 'up' | 'clock')
+  | ('event' | 'state' | 'mark' | 'lineEnd' | 'down' | 'up' | 'clock' | 'lamport')
   | ('selected' | 'concurrent' | 'unknownOrder' | 'after' | 'cut' | 'violation' | 'possibleViolation');
 
 /** Only a label explains itself. A diagram draws no other shape without a sign. */
@@ -57,8 +57,8 @@ export interface Frame extends Extent {
   readonly width: number;
   readonly rowHeight: number;
   readonly rows: number;
-  /** Whether there is room for a clock below each event. */
-  readonly hasClocks?: boolean;
+  /** The number of entries of the clock below each event. Absent or 0 if there is none. */
+  readonly clockLength?: number;
 }
 
 export const fontSize = 11;
@@ -80,13 +80,14 @@ export function middleOf({ rowHeight }: Frame, row: number): number {
 export const clockSizes = { top: 12, entry: 11 } as const;
 
 /** The least height of a row that has its clocks, and the labels of the next row below them. */
-export function clockRowHeight(rows: number): number {
-  return clockSizes.top + rows * clockSizes.entry + 38;
+export function clockRowHeight(clockLength: number): number {
+  return clockSizes.top + clockLength * clockSizes.entry + 38;
 }
 
 /** The clocks of the last row reach beyond its half. */
-export function bottomOf({ rows, rowHeight, hasClocks }: Frame): number {
-  return margins.top + rows * rowHeight + (hasClocks ? Math.max(0, clockSizes.top + rows * clockSizes.entry + 2 - rowHeight / 2) : 0);
+export function bottomOf({ rows, rowHeight, clockLength }: Frame): number {
+  const overhang = clockLength ? clockSizes.top + clockLength * clockSizes.entry + 2 - rowHeight / 2 : 0;
+  return margins.top + rows * rowHeight + Math.max(0, overhang);
 }
 
 export function heightOf(frame: Frame): number {

@@ -4,8 +4,8 @@ import { fateCode, isOfLife, type NodeGraph, pointCode, pointKinds } from '../..
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type Arrangement, textOfPoint } from './arrange.ts';
 import { shownCode } from './choosePoints.ts';
-import { type Arrow, type Band, type DiagramSlice, type Dot, type Extent, type Link, maxClockRows } from './diagram.ts';
-import { clocksOf, edgesOf } from './drawnClocks.ts';
+import { type Arrow, type Band, clockLengthOf, type DiagramSlice, type Dot, type Extent, type Link } from './diagram.ts';
+import { clocksOf, edgesOf, isEvent, lamportTimesOf } from './drawnClocks.ts';
 
 const bins = 600;
 const maxBandsPerRow = 600;
@@ -33,12 +33,12 @@ export function sliceDiagram(arrangement: Arrangement, range: Extent, maxDots: n
     ? others.filter((point) => others.length <= maxMarks || kind[point] === pointCode.down).slice(0, maxMarks)
     : ends.concat(others);
   const overlaps = (each: Extent): boolean => each.toX >= fromX && each.fromX <= toX;
-  const clocks = arrangement.options.showsClocks && !isDense && nodes.length <= maxClockRows ? clocksOf(arrangement, points) : null;
+  const clocks = writtenClocks(arrangement, isDense ? [] : points);
   const dots = points.sort((a, b) => x[a] - x[b] || a - b).map((point) => dotOf(arrangement, point));
   return {
     fromX,
     toX,
-    dots: clocks === null ? dots : dots.map((dot) => ({ ...dot, clock: clocks.get(dot.point)! })),
+    dots: dots.map((dot) => (clocks.has(dot.point) ? { ...dot, clock: clocks.get(dot.point)! } : dot)),
     arrows: isDense ? [] : arrows,
     links: isDense ? [] : linksOf(arrangement, range),
     bands: arrangement.bands.flatMap((own) => bandsIn(own, range)),
@@ -47,6 +47,14 @@ export function sliceDiagram(arrangement: Arrangement, range: Extent, maxDots: n
     partitions: arrangement.partitions.filter(overlaps).slice(0, maxMarks),
     density: isDense ? density : null,
   };
+}
+
+function writtenClocks(arrangement: Arrangement, points: readonly number[]): ReadonlyMap<number, readonly number[]> {
+  const { options, nodes } = arrangement;
+  if (clockLengthOf(options, nodes.length) === 0) return new Map();
+  const events = points.filter((point) => isEvent(arrangement, point));
+  if (!options.usesLamport) return clocksOf(arrangement, events);
+  return new Map(events.map((point) => [point, [lamportTimesOf(arrangement)[point]]]));
 }
 
 function dotOf({ graph, x, rowOf, labels }: Arrangement, point: number): Dot {

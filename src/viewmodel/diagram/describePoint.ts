@@ -1,8 +1,6 @@
 // Describes a point of a diagram: what happened, what became of it, and the states at its cut.
 
-import { pointOfEvent } from '../../analysis/blocks/blocks.ts';
 import { nearestUserCode } from '../../analysis/blocks/nearestUserCode.ts';
-import { isTimerBlock, localCauses } from '../../analysis/causes/localCauses.ts';
 import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import { endingCallsOf } from '../../analysis/endedByParents.ts';
 import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
@@ -10,11 +8,10 @@ import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/
 import { sourceOfSpelled } from '../../analysis/nodes/parseState.ts';
 import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';
 import { shownCode } from '../../layout/diagram/choosePoints.ts';
-import { edgesOf } from '../../layout/diagram/drawnClocks.ts';
+import { isEvent } from '../../layout/diagram/drawnClocks.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
-import type { EventIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { boundOf, hasRealTimes } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -24,7 +21,6 @@ import { t, translateText } from '../../text/translate.ts';
 import { sourceOfReceive } from '../detail/describeMessage.ts';
 import { variableMessages } from './variableMessages.ts';
 
-const maxCauses = 64;
 const maxFields = 8;
 const maxListed = 4;
 const maxMilestones = 40;
@@ -40,7 +36,7 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
   const before = statusesAt(graph, cut.with(node[point], point - 1))[node[point]];
   const after =
     kind[point] === pointCode.receive
-      ? statusesAt(graph, cut.with(node[point], lastEffect(trace, graph, point)))[node[point]]
+      ? statusesAt(graph, cut.with(node[point], lastEffect(graph, point)))[node[point]]
       : statuses[node[point]];
   const event = events[point];
   const isOfThread = ['down', 'up', 'start', 'end', 'exit'].includes(pointKinds[kind[point]]);
@@ -55,10 +51,10 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
   const hasNoNearCode = isOfThread || isSend || spelled !== undefined;
   // What a receiver awaits next, or the code that has opened its socket, has not received the message.
   const near = row >= 0 ? sourceOfReceive(index, row) : hasNoNearCode ? null : code.location;
-  const { folded, ...order } = orderOf(arrangement, point, cut);
+  const { folded, orderedByHidden, ...order } = orderOf(arrangement, point, cut);
   return {
     ...order,
-    clockNotes: describeClock(arrangement, order.past, folded),
+    clockNotes: describeClock(arrangement, point, folded, orderedByHidden),
     event,
     row: rowOf[node[point]],
     x: x[point],
@@ -68,6 +64,7 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
       (shown[point] === shownCode.hidden && arrangement.folds.some(({ fromX, toX }) => x[point] > fromX && x[point] < toX)),
     title: titleOf(arrangement, point),
     sentences: [
+      ...(order.lamport === undefined ? [] : [t('Its Lamport timestamp is {0}.', formatCount(order.lamport))]),
       ...(isSend && source === 0 && code.name !== '' ? [t('It was sent in {0}. Its line was not recorded.', code.name)] : []),
       ...describeFaults(graph, point),
       ...describeFates(trace, graph, point),
@@ -87,20 +84,15 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
   };
 }
 
-/** `past`: see `Order`. */
-function describeClock(arrangement: Arrangement, past: readonly number[], folded: number): readonly string[] {
-  const isPast = (point: number): boolean => point <= past[arrangement.rowOf[arrangement.graph.points.node[point]]];
-  const follows = (wanted: string): boolean => edgesOf(arrangement).some(({ kind, effect }) => kind === wanted && isPast(effect));
+function describeClock(arrangement: Arrangement, point: number, folded: number, orderedByHidden: number): readonly string[] {
   return [
+    ...(isEvent(arrangement, point) ? [] : [t('Clocks do not count this step, so it has the clock of the events before it.')]),
     ...(arrangement.graph.hasUnseenSockets
       ? [t('No order is known for the other events, because the messages of an addon are not recorded.')]
       : []),
     ...(folded > 0 ? [t('This vector clock also counts the collapsed events before it: {0}.', formatCount(folded))] : []),
-    ...(follows('connect')
-      ? [t('It also follows the arrows marked "connect": a node that accepts a connection knows that the other one has opened it.')]
-      : []),
-    ...(follows('indirect')
-      ? [t('It also follows the arrows marked "indirect", which stand for hidden messages or other steps that are not shown.')]
+    ...(orderedByHidden > 0
+      ? [t('Events that hidden messages or connections order with this one, although the clocks do not show it: {0}.', formatCount(orderedByHidden))]
       : []),
   ];
 }
@@ -109,25 +101,9 @@ function describeFaults({ simulation }: NodeGraph, point: number): readonly stri
   return simulation?.faults.flatMap((fault) => (fault.point === point ? translateText(fault.sentence) : [])) ?? [];
 }
 
-/** The last change of state that follows a receive before its node does anything else; the receive itself if there is none. */
-function lastEffect(trace: Trace, { points: { count, node, kind, event } }: NodeGraph, receive: number): number {
-  let last = receive;
-  for (let point = receive + 1; point < count; point++) {
-    if (node[point] !== node[receive] || kind[point] === pointCode.mark) continue;
-    if (kind[point] !== pointCode.state || hasTimerBetween(trace, event[receive], event[point])) break;
-    last = point;
-  }
-  return last;
-}
-
-/** Whether a timer that fired after the first event has led to the second. */
-function hasTimerBetween(trace: Trace, first: EventIndex, second: EventIndex): boolean {
-  if (first < 0 || second < 0) return false;
-  for (const block of localCauses(trace, pointOfEvent(trace, second), maxCauses)) {
-    if (trace.slices.startNs.at(block) <= trace.events.timeNs.at(first)) return false;
-    if (isTimerBlock(trace, block)) return true;
-  }
-  return false;
+/** The last change of state that a receive has caused; the receive itself if there is none. */
+function lastEffect({ stateTriggers }: NodeGraph, receive: number): number {
+  return [...(stateTriggers ?? [])].findLast(([, trigger]) => trigger === receive)?.[0] ?? receive;
 }
 
 function messagesOf({ messages }: NodeGraph, point: number): readonly number[] {

@@ -6,7 +6,7 @@ import { createObject, isProxy } from '../../base/intrinsics.ts';
 import { classNameOf, dataProperty } from '../../base/properties.ts';
 import { noRank } from '../messages/names/fields.ts';
 import { type MessageNames, places } from '../messages/names/messageNames.ts';
-import { isDigit, isLetter, isSeparator, KnownNames } from '../messages/names/nameTexts.ts';
+import { isDigit, isLetter, isSeparator, KnownNames, keywordOf } from '../messages/names/nameTexts.ts';
 import { nameInData } from '../messages/names/packetNames.ts';
 import { nameInValue, offerValue } from '../messages/names/valueNames.ts';
 import { isBytes, isData, isJsonText, someField } from './contents.ts';
@@ -49,7 +49,7 @@ export class CallNames {
           this.#ofEvent(value) ||
           this.#classOf(value, field.isEnvelope || field.rank < noRank || callee === '');
       else if (typeof value === 'string' && field.isEnvelope && names.keywords.accepts(value)) found = value;
-      else if (typeof value === 'string' && field.rank === noRank) found = nameInValue(value, names);
+      else if (typeof value === 'string' && field.rank === noRank) found = this.#ofArgument(value, callee);
       else {
         names.begin();
         offerValue(field, value, places.top, names);
@@ -102,6 +102,13 @@ export class CallNames {
       else if (!this.#owners.instanceOf(values[at])) someField(values[at], read);
     names.begin();
     return text;
+  }
+
+  /** In `greet('ada')`, the method says more than its argument. */
+  #ofArgument(text: string, callee: string): string {
+    const name = nameInValue(text, this.#names);
+    const isPlainText = text.startsWith(name) && keywordOf(name) !== name;
+    return isPlainText && callee !== '' ? '' : name;
   }
 
   /** Without a last sign, such as a question mark. Empty unless the user's source spells it. */

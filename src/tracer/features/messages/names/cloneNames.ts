@@ -2,6 +2,7 @@
 
 import type { NodeState } from '../../../../model/trace/nodes.ts';
 import { type MessageNames, places, textsOfList } from './messageNames.ts';
+import { nameInPacket } from './packetNames.ts';
 
 const textTag = 0x22;
 // Captured at startup, because the program may replace it.
@@ -9,7 +10,8 @@ const { fromCharCode } = String;
 
 /** Reads the fields up to the first one that is not a scalar. */
 export function nameInClone(head: Uint8Array, length: number, names: MessageNames): string {
-  // After the version: `A` and a length for an array, `o` for an object.
+  // After the version: `A` and a length for an array, `o` for an object, `"` for a text.
+  if (head[2] === textTag && head[3]! < 0x80 && names.isThorough) return nameInPacket(head.subarray(4), length - 4, names);
   if (head[2] === 0x41 && head[3]! < 0x80) {
     let texts = 0;
     for (let at = 4; texts < textsOfList && at < length && head[at] === textTag; at = skipScalar(head, at, length)) texts++;

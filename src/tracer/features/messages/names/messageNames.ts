@@ -9,7 +9,7 @@ import { createObject } from '../../../base/intrinsics.ts';
 import { refuse } from '../../../base/refusals.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
-import { isIdentifier, KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
+import { firstWordOf, isIdentifier, KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
 
 export type NameRecorder = Pick<Recorder, 'hasFullDetail' | 'observe' | 'intern' | 'nameMessage' | 'announceMessage'> & {
@@ -43,7 +43,7 @@ export class MessageNames {
   readonly headBytes: number;
   /** Undefined if stacks can't be read. */
   senders: Senders | undefined;
-  /** False in a simulation, whose stored schedules have no names from forms, cases and answers. */
+  /** False in a simulation, whose stored schedules have no names from forms, cases, answers and texts that are not in capitals. */
   readsForms = true;
   /** Set while the body of an HTTP message is read. */
   body: 'request' | 'form' | 'answer' | undefined;
@@ -52,6 +52,7 @@ export class MessageNames {
   readonly #recorder: NameRecorder;
   readonly #topics = new KnownNames(null);
   readonly #words = new KnownNames(null);
+  readonly #texts: KnownNames;
   /** The names of which one message has been searched for likely values. */
   readonly #searched: Record<string, true> = createObject(null);
   readonly spelling: Spelling;
@@ -75,6 +76,8 @@ export class MessageNames {
     this.keywords = new KnownNames(spelling);
     this.events = new KnownNames(spelling);
     this.functions = new KnownNames(spelling);
+    const userSpells = (text: string): boolean => spelling.userSpells(text);
+    this.#texts = new KnownNames({ spells: userSpells, userSpells });
     // The protocol spells this one.
     this.events.add('ack');
     this.#valueFields = chosen.valueFields ?? [];
@@ -123,6 +126,19 @@ export class MessageNames {
     if (!isIdentifier(text, 0) || (this.body !== 'answer' && !isKeyword)) return false;
     const isCompared = (): boolean => spelling.userCompares?.(text) === true || (key !== '' && spelling.userCompares?.(key) === true);
     return ((this.body === 'answer' && isKeyword) || isCompared()) && spelling.userSpells(text) && this.#words.add(text);
+  }
+
+  /**
+   * The name of a message that is a text: all of it if the user's code spells it, or else its first word if that code compares with it.
+   * The first word of prose would also be found in most sources. Empty if it has none.
+   */
+  ofText(text: string): string {
+    // One letter may be a byte of data.
+    if (!this.readsForms || text.length < 2) return '';
+    if (this.#texts.accepts(text, maxNameLength)) return text;
+    const word = firstWordOf(text);
+    const isCase = word !== text && isIdentifier(word, 0) && this.spelling.userCompares?.(word) === true;
+    return isCase && this.#texts.accepts(word) ? word : '';
   }
 
   /** True once for each name. */

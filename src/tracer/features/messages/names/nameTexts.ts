@@ -72,11 +72,20 @@ export function isDigit(unit: string): boolean {
   return unit >= '0' && unit <= '9';
 }
 
+/** What can follow the first word of a message. */
+const wordEnds = ' \t\r\n:;,|#"{';
+
+export function firstWordOf(text: string): string {
+  let end = 0;
+  while (end < text.length && !wordEnds.includes(text[end]!)) end++;
+  return text.slice(0, end);
+}
+
 /** The word in capitals with which a text starts, as in `ELECTION 3`; else empty. */
 export function keywordOf(text: string): string {
   let end = 0;
   while (end < text.length && ((text[end]! >= 'A' && text[end]! <= 'Z') || (end > 0 && (text[end] === '_' || text[end] === '-')))) end++;
-  const isWhole = end === text.length || ' \t\r\n:;,|#"{'.includes(text[end]!);
+  const isWhole = end === text.length || wordEnds.includes(text[end]!);
   return end > 1 && end <= maxNameLength && isWhole ? text.slice(0, end) : '';
 }
 

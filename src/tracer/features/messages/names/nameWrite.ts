@@ -66,7 +66,7 @@ function chooseFraming(
   const { head, length } = headOf(data, names, step);
   if (startsMqtt(head, length, bytes)) return new Framing(names, 'mqtt');
   if (isHttp(head, length)) return head[0] === 0x47 || head[0] === 0x48 ? new Framing(names) : 'http';
-  return isPacket(head, length) ? 'packets' : new Framing(names);
+  return isPacket(head, length, names) ? 'packets' : new Framing(names);
 }
 
 /** Saves reading the header of each connection of `node:http`. That of a WebSocket has `websocket` or `Sec-WebSocket-Key`. */

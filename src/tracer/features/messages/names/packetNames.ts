@@ -47,23 +47,25 @@ export function nameInData(data: unknown, names: MessageNames, step = 1): string
   return nameInPacket(head, length, names);
 }
 
-/** JSON, a text that starts with a word in capitals, or JSON after a header. Empty if it has no name. */
+/** JSON, a text that starts with a word in capitals, JSON after a header, or a text that the source spells. Empty if it has no name. */
 export function nameInPacket(head: Uint8Array, length: number, names: MessageNames): string {
   if (length > 0 && startsJson(head[0]!)) return nameInJson(head, 0, length, names);
   if (!names.isThorough) return '';
   const keyword = keywordIn(head, length);
   const json = findJson(head, length);
   const inJson = json < 0 ? '' : nameInJson(head, json, length, names);
-  if (inJson !== '' || !names.keywords.accepts(keyword)) return inJson;
-  if (json < 0) offerNumbers(head, length, names);
-  return keyword;
+  if (inJson !== '') return inJson;
+  const name = names.keywords.accepts(keyword) ? keyword : names.ofText(lineIn(head, length));
+  if (name !== '' && json < 0) offerNumbers(head, length, names);
+  return name;
 }
 
 /** Whether the first write of a stream shows that each write is such a message. */
-export function isPacket(head: Uint8Array, length: number): boolean {
+export function isPacket(head: Uint8Array, length: number, names: MessageNames): boolean {
   if (startsWithLength(head, length)) return false;
   const keyword = keywordIn(head, length);
-  if (keyword === '') return head[0] === 0x22 || (findJson(head, length) > 0 && !hasOtherFraming(head));
+  if (keyword === '' && hasOtherFraming(head)) return false;
+  if (keyword === '') return head[0] === 0x22 || findJson(head, length) > 0 || names.ofText(lineIn(head, length)) !== '';
   // The start of an upgrade to a WebSocket.
   return !'HTTP'.startsWith(keyword) && !'GET /'.startsWith(textOf(head, 0, length < 5 ? length : 5));
 }
@@ -162,6 +164,14 @@ function keywordIn(head: Uint8Array, length: number): string {
   return head[start]! >= 0x41 && head[start]! <= 0x5a
     ? keywordOf(textOf(head, start, length < maxLineLength ? length : maxLineLength))
     : '';
+}
+
+/** The start of a text, without its quotes and its line end. */
+function lineIn(head: Uint8Array, length: number): string {
+  const start = head[0] === 0x22 ? 1 : 0;
+  let end = start;
+  while (end < length && end < maxLineLength && head[end] !== 0x0d && head[end] !== newline) end++;
+  return textOf(head, start, start === 1 && head[end - 1] === 0x22 ? end - 1 : end);
 }
 
 /** The offset of `{"`; −1 if no header of a plausible length ends there. */
