@@ -60,7 +60,7 @@ type Name = TranslatableText | string;
 /** For an event that a trace names by the call that it has resumed. */
 export const callTexts = {
   goesOn: (call: Name): TranslatableText => translatableText('{0} goes on', call),
-  getsLock: (call: Name, lock: string): TranslatableText => translatableText('{0} gets {1}', call, lock),
+  getsLock: (call: Name, lock: Name): TranslatableText => translatableText('{0} gets {1}', call, lock),
   wakes: (call: Name, woken: Name): TranslatableText => translatableText('{0} wakes {1}', call, woken),
   within: (call: Name, caller: Name): TranslatableText => translatableText('{0} in {1}', call, caller),
 };

@@ -22,6 +22,8 @@ export interface SeenOutcome<AnyRun> extends RunOutcome {
   readonly runs: number;
   /** Whether one order has given different messages, so that `error` is only an example. */
   readonly isErrorVarying?: boolean;
+  /** How many further outputs its runs have had, if it stands for all that end in this way. */
+  readonly otherOutputs?: number;
   /** The first run that has had it, or null if no further run was kept. */
   readonly run: AnyRun | null;
 }

@@ -45,11 +45,15 @@ export function outcomeLines(report: ExplorationReport): Paragraph {
   return [{ text: isComplete ? t('Outcomes:') : t('Outcomes that were seen:'), emphasis: 'heading' }, ...items, ...rest];
 }
 
-function describeOutcome({ ending, error, isErrorVarying }: Outcome, output: string, at: number, hasParts: boolean): Line {
+function describeOutcome({ ending, error, isErrorVarying, otherOutputs }: Outcome, output: string, at: number, hasParts: boolean): Line {
   const shown = output.length > maxCharacters ? `${output.slice(0, maxCharacters)}…` : output;
   const printed = shown === '' ? t('prints nothing') : t('prints {0}', shown);
   const end = ending === 'failed' && error !== null ? `${endingTexts.failed()}: ${error}` : endingTexts[ending]();
-  const varies = isErrorVarying ? ` ${t('(the message varies between runs with the same order)')}` : '';
+  const notes = [
+    ...(isErrorVarying ? [t('(the message varies between runs with the same order)')] : []),
+    ...(otherOutputs ? [t('(other outputs with this ending: {0})', formatCount(otherOutputs))] : []),
+  ];
+  const varies = notes.map((note) => ` ${note}`).join('');
   return {
     text: `${at + 1}. ${t('{0}, and {1}', printed, end)}${varies}`,
     kind: 'outcome',

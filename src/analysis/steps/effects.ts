@@ -18,7 +18,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { callerOf } from '../services/transactions.ts';
 import { never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
-import { lockNameOf } from './lockNames.ts';
+import { lockLabelOf } from './lockNames.ts';
 import { printedOutputOf } from './printedOutput.ts';
 import { sharedAccessesOf } from './sharedAccesses.ts';
 
@@ -111,9 +111,10 @@ function kindOfEvent(trace: Trace, event: EventIndex): EffectKind | undefined {
 }
 
 function* lockEffects(trace: Trace): Generator<Effect> {
-  for (const { uses } of locksOf(trace)) {
+  const locks = locksOf(trace);
+  for (const { uses } of locks) {
     for (const { source, requester, holder, requestedNs, grantedNs, releasedNs } of uses) {
-      const text = lockNameOf(nameOfSource(trace, source));
+      const text = lockLabelOf(nameOfSource(trace, source), locks.length === 1);
       yield { kind: 'request', text, task: requester, atNs: requestedNs, location: sourceLocation(trace, source) };
       if (grantedNs !== never) yield { kind: 'acquire', text, task: holder, atNs: grantedNs, location: null };
       if (releasedNs !== never) yield { kind: 'release', text, task: holder, atNs: releasedNs, location: null };

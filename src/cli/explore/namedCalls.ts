@@ -7,6 +7,7 @@ import { findAncestor } from '../../analysis/ancestors.ts';
 import { actorOf, waitBefore } from '../../analysis/blocks/blocks.ts';
 import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { effectsOf } from '../../analysis/steps/effects.ts';
+import { describeLock } from '../../analysis/steps/lockNames.ts';
 import { callTexts } from '../../explore/describeStep.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
@@ -97,7 +98,7 @@ function describeAction(index: TraceIndex, block: SliceIndex, blocks: readonly S
   const lock = effectsOf(trace).find(
     (each) => each.kind === 'acquire' && each.task === task && each.atNs >= slices.startNs.at(block) && each.atNs <= endNs,
   );
-  if (lock !== undefined) return callTexts.getsLock(name, lock.text);
+  if (lock !== undefined) return callTexts.getsLock(name, describeLock(lock.text));
 
   const isWokenByIt = (other: SliceIndex): boolean => {
     const wait = waitBefore(trace, other);

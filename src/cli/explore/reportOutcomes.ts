@@ -16,21 +16,22 @@ export interface OutcomeFiles<AnyRun> {
 
 const maxOutputLines = 1000;
 
-/** For a search that has tried only some runs. A single outcome needs no schedule of its own. */
-export function reportSeenOutcomes<AnyRun>(outcomes: Outcomes<AnyRun>, files: OutcomeFiles<AnyRun>): ListedOutcomes {
-  const { isVarying, size } = outcomes;
-  const seen = isVarying ? outcomes.listEndings() : outcomes.list();
-  return { outcomes: reportOutcomes(seen, isVarying || size === 1 ? null : files), isOutputVarying: isVarying };
+/** For a search that has tried only some runs. A single outcome needs no schedule of its own. `all`: replaces their list. */
+export function reportSeenOutcomes<AnyRun>(outcomes: Outcomes<AnyRun>, files: OutcomeFiles<AnyRun>, all: readonly SeenOutcome<AnyRun>[] = outcomes.list()): ListedOutcomes {
+  const { isVarying } = outcomes;
+  const seen = isVarying ? outcomes.listEndings() : all;
+  return { outcomes: reportOutcomes(seen, isVarying || seen.length === 1 ? null : files), isOutputVarying: isVarying };
 }
 
 /** With `files`, each gets one for `replay`. */
 export function reportOutcomes<AnyRun>(seen: readonly SeenOutcome<AnyRun>[], files: OutcomeFiles<AnyRun> | null): readonly Outcome[] {
-  return seen.map(({ output, ending, error, isErrorVarying, runs, run }, at) => {
+  return seen.map(({ output, ending, error, isErrorVarying, otherOutputs, runs, run }, at) => {
     const outcome = {
       output: output.slice(-maxOutputLines).map((line) => maskSecrets(line)),
       ending,
       error: error && maskSecrets(error),
       ...(isErrorVarying && { isErrorVarying }),
+      ...(otherOutputs && { otherOutputs }),
       runs,
     };
     if (files === null || run === null) return { ...outcome, schedule: null };

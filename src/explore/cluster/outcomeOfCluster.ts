@@ -1,15 +1,16 @@
 // The outcome of a simulated run. The lines of each node stay together, so that their order among the nodes makes no other outcome.
 
 import type { Ending } from '../../model/schedule/report.ts';
-import { printedLines, type RunOutcome } from '../outcomes.ts';
+import { sumOf } from '../../model/sumOf.ts';
+import { printedLines, type RunOutcome, type SeenOutcome } from '../outcomes.ts';
 import { hasReportOfTests } from '../run.ts';
 import { signatureOf } from './compareRuns.ts';
 import type { ClusterRun } from './simulation.ts';
-import { distinctNames, headlineOf } from './tellFailure.ts';
+import { distinctNames, headlineOf, type NameOf } from './tellFailure.ts';
 
-export function outcomeOfCluster(run: ClusterRun): RunOutcome {
+export function outcomeOfCluster(run: ClusterRun, nameInDiagram?: NameOf): RunOutcome {
   const { failure, outputs, nodes } = run;
-  const nameOf = distinctNames(nodes);
+  const nameOf = distinctNames(nodes, nameInDiagram);
   const thrower = failure?.kind === 'error' ? failure.node?.process : undefined;
   const output = [...outputs]
     .toSorted(([a], [b]) => a.id.localeCompare(b.id, 'en'))
@@ -21,6 +22,20 @@ export function outcomeOfCluster(run: ClusterRun): RunOutcome {
     signature: failure && signatureOf(run),
     hasTestReport: [...outputs.values()].some(hasReportOfTests),
   };
+}
+
+/**
+ * With the names that the nodes have in the diagram.
+ * @param hasInvariants - whether they say what matters. Runs that end in the same way are then one outcome, whatever they have printed
+ */
+export function listOutcomes(seen: readonly SeenOutcome<ClusterRun>[], nameOf: NameOf, hasInvariants: boolean): readonly SeenOutcome<ClusterRun>[] {
+  const named = seen.map((each) => (each.run === null ? each : { ...each, output: outcomeOfCluster(each.run, nameOf).output }));
+  if (!hasInvariants) return named;
+  return [...Map.groupBy(named, ({ ending, error }) => `${ending} ${error}`).values()].map((equal) => ({
+    ...equal[0]!,
+    runs: sumOf(equal, ({ runs }) => runs),
+    ...(equal.length > 1 && { otherOutputs: equal.length - 1 }),
+  }));
 }
 
 /** The report has paths that differ from run to run. It starts with a place, the text of that line, and a caret below it. */

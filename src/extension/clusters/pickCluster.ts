@@ -3,6 +3,7 @@
 import { posix, relative, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
+import type { Overview } from '../../protocol/timelineSource.ts';
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { pathOf } from '../pathOf.ts';
 import { appOfProgram, type Program } from '../program.ts';
@@ -22,22 +23,24 @@ interface ClusterItem extends vscode.QuickPickItem {
 
 /**
  * Resolves to undefined if the user cancels.
- * @param file - a program that may start a cluster by itself. It is offered first if it is an app, and else last
+ * @param file - a program that may start a cluster by itself. It is offered first if it is an app, and else after the known clusters
  * @param shown - the program of the run that is shown. It is offered before the saved clusters if it is a cluster or an app
+ * @param hasShownNodes - whether that run has nodes. Otherwise it is offered after the file
  */
-export async function pickCluster(file?: Program, shown?: Program): Promise<Program | undefined> {
+export async function pickCluster(file?: Program, shown?: Program, hasShownNodes = false): Promise<Program | undefined> {
   if (!(await saveBeforeRun())) return undefined;
   const packages = await findPackages();
   const items = (await Promise.all((vscode.workspace.workspaceFolders ?? []).map((folder) => itemsOf(folder, packages)))).flat();
   const offer = (program: Program | undefined, description: string) =>
     program === undefined ? [] : [{ label: nameOfProgram(program), description, file: program }];
   const isApp = file !== undefined && appOfProgram(file) !== undefined;
-  const first = isApp ? offer(file, vscode.l10n.t('the app of the current file')) : [];
-  const last = isApp ? [] : offer(file, vscode.l10n.t('current file, which starts its nodes'));
+  const ofApp = isApp ? offer(file, vscode.l10n.t('the app of the current file')) : [];
+  const ofFile = isApp ? [] : offer(file, vscode.l10n.t('current file, which starts its nodes'));
   const ofRun = offer(shown, vscode.l10n.t('the run in the timeline'));
-  const before = shown !== undefined && isWholeSystem(shown) ? [] : items.filter(({ isSaved }) => isSaved);
-  const after = items.filter((item) => !before.includes(item));
-  const picked = await vscode.window.showQuickPick([...first, ...before, ...ofRun, ...after, ...last], {
+  const isWhole = shown !== undefined && isWholeSystem(shown);
+  const saved = items.filter(({ isSaved }) => isSaved);
+  const known = [...(isWhole ? ofRun : []), ...saved, ...(hasShownNodes ? ofRun : [])];
+  const picked = await vscode.window.showQuickPick([...new Set([...ofApp, ...known, ...ofFile, ...ofRun, ...items])], {
     placeHolder: vscode.l10n.t('Select the cluster to run'),
     matchOnDetail: true,
   });
@@ -54,6 +57,10 @@ export async function pickCluster(file?: Program, shown?: Program): Promise<Prog
 /** Any other program may be only one node or client of a saved cluster. */
 export function isWholeSystem(program: Program): boolean {
   return program.kind === 'cluster' || appOfProgram(program) !== undefined;
+}
+
+export function hasNodes(overview: Overview | null): boolean {
+  return overview?.isAboutMessages === true || overview?.opensInMessages === true;
 }
 
 /** Whether a saved cluster runs in the folder of this program. */

@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import type { RealAction } from '../../model/schedule/consent.ts';
 import { describeActions } from '../../report/realActions.ts';
+import { plainText } from '../plainText.ts';
 
 const storageKey = 'allowedActions';
 
@@ -27,7 +28,15 @@ export async function confirmActions(actions: readonly RealAction[], state: vsco
   const choice = await vscode.window.showWarningMessage(question, { modal: true, detail }, stop, allowOnce, allowAlways);
 
   if (choice === allowAlways) await saveAllowed(state, [...readAllowed(state), ...actions.map(({ name }) => name)]);
-  return choice === allowOnce || choice === allowAlways;
+  const isAllowed = choice === allowOnce || choice === allowAlways;
+  if (!isAllowed) showStopped(actions);
+  return isAllowed;
+}
+
+function showStopped(actions: readonly RealAction[]): void {
+  const verdict = vscode.l10n.t('The search was stopped, so it is unknown whether the program can fail.');
+  const advice = vscode.l10n.t('Replace these actions with mocks, or search again and allow them.');
+  void vscode.window.showInformationMessage(plainText([verdict, ...describeActions(actions), advice].join(' ')));
 }
 
 /** Lets the user choose what a search must ask for again. */

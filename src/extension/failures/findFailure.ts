@@ -5,7 +5,7 @@ import * as vscode from 'vscode';
 import { isSimulated } from '../../model/stored/machine.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import { valuesOf } from '../choices.ts';
-import { hasSavedCluster, isWholeSystem } from '../clusters/pickCluster.ts';
+import { hasNodes, hasSavedCluster, isWholeSystem } from '../clusters/pickCluster.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { SearchDependencies } from '../explore/resultView.ts';
 import { searchProgram, searchTest, searchWholeFile } from '../explore/searchSchedules.ts';
@@ -107,10 +107,6 @@ async function usualSearchOf(program: Program, overview: Overview | null, depend
   if (hasNodes(overview) || hasInstances(program, dependencies)) return 'faults';
   if (!(await waitsForRequests(program, overview))) return 'schedules';
   return hasSavedCluster(program) ? 'faults' : 'none';
-}
-
-function hasNodes(overview: Overview | null): boolean {
-  return overview?.isAboutMessages === true || overview?.opensInMessages === true;
 }
 
 function hasInstances(program: Program, { context }: RunDependencies): boolean {

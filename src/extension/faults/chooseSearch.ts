@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
 import { readBandInvariants } from '../../protocol/bandInvariants.ts';
 import { type Choice, isAmong, valuesOf } from '../choices.ts';
-import { hasSavedCluster, isWholeSystem, pickCluster } from '../clusters/pickCluster.ts';
+import { hasNodes, hasSavedCluster, isWholeSystem, pickCluster } from '../clusters/pickCluster.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { mayRun } from '../explore/launchSearch.ts';
@@ -59,7 +59,8 @@ async function pickSubject(dependencies: RunDependencies, given: vscode.Uri | nu
   const trace = given ?? activeTrace() ?? dependencies.panel.trace;
   const shown = programOfTrace(trace);
   if (given !== null && (shown === undefined || isWholeSystem(shown) || !hasSavedCluster(shown))) return subjectOfRun(dependencies, given);
-  const program = await pickCluster(programOfEditor(file, shown), shown);
+  const overview = shown === undefined ? null : await readOverview(dependencies.traces, trace!);
+  const program = await pickCluster(programOfEditor(file, shown), shown, hasNodes(overview));
   if (program === undefined) return undefined;
   if (program === shown) return subjectOfRun(dependencies, trace!);
   return describeSubject(dependencies, program, null);

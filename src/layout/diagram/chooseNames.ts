@@ -44,7 +44,7 @@ export function chooseNames(
   const totals = new Map<string, number>();
   for (const [at, name] of names.entries()) if (isNamed(at)) totals.set(familyOf(name), (totals.get(familyOf(name)) ?? 0) + counts[at]);
   const ranked = [...totals].sort(([, a], [, b]) => b - a).map(([family]) => family);
-  const hues = huesOfNames(ranked);
+  const hues = huesOfFamilies(ranked);
   return names.map((name, at) => ({
     key: keyOf(name),
     text: name.aside === undefined ? name.text : t(asideTexts[name.aside]),
@@ -57,6 +57,12 @@ export function chooseNames(
     isHidden: isHiddenAtFirst(at) !== toggled.includes(keyOf(name)),
     ...(acknowledgements.includes(at) && { isAcknowledgement: true }),
   }));
+}
+
+/** If there are more than hues, the most frequent ones differ from each other, and so do the next ones. */
+function huesOfFamilies(ranked: readonly string[]): ReadonlyMap<string, number> {
+  const groups = Map.groupBy(ranked, (_, rank) => Math.floor(rank / grayHue));
+  return new Map([...groups.values()].flatMap((families) => [...huesOfNames(families)]));
 }
 
 /** Returns a unique key. The line break sets an aside apart, because no name of a message has one. */

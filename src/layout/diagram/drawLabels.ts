@@ -127,14 +127,14 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
     const isShort = band.hue !== grayHue && width >= minShortBand && width < maxShortBand && band.toX < Math.min(frame.toX, endX);
     const value = band.text.split(' · ')[0];
     if (isShort && room.add(value, 'foreground', [[x + (width - textWidth(value)) / 2, y + labelOffset]], true)) continue;
-    if (width < 16 || band.text === '') continue;
+    if ((width < 16 && !band.isDown) || band.text === '') continue;
     const inside = (byRow.get(band.row) ?? []).map((dot) => pixelOf(frame, dot.x)).filter((at) => at > x && at < x + width);
     const edges = [x, ...inside, Math.min(x + width, frame.width)];
     const free = edges.find((from, at) => from < x + repeatDistance && edges[at + 1] - from >= textWidth(band.text) + 16);
-    // A label that passed the end of its band would stand under another state.
-    const isLast = band.toX >= Math.min(frame.toX, endX);
+    // A label that passed the end of its band would stand under another state. The reason of a crash has a color of its own.
+    const mayOverhang = band.isDown || band.toX >= Math.min(frame.toX, endX);
     const text =
-      [band.text, band.text.split(' · ')[0]].find((each) => isLast || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
+      [band.text, band.text.split(' · ')[0]].find((each) => mayOverhang || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
     if (frame.clockLength) places.push([x + 2, y - labelOffset]);
     // Text is hard to read on hatching.
@@ -164,10 +164,11 @@ function addNames(
   const lastAt = new Map<number, number>();
   const broadcasts = findBroadcasts(diagram, slice);
   const labeled = new Set<number>();
-  // A sender that was not traced has no dots. An unknown one has no row either, so the name stands at the receiver.
+  // A sender that was not traced has no dots. If it has no row either, or if the send is out of view, the name stands at the receiver.
   const tails = arrows.flatMap(({ send, name, fromRow, toRow, fromX, toX, values }) => {
-    if (send >= 0 || toX < frame.fromX) return [];
-    const place = fromRow < 0 ? { row: toRow, x: toX } : { row: fromRow, x: Math.max(fromX, frame.fromX) };
+    const entersView = send >= 0 && fromX < frame.fromX && toRow >= 0 && toX <= frame.toX;
+    if ((send >= 0 && !entersView) || toX < frame.fromX) return [];
+    const place = fromRow < 0 || entersView ? { row: toRow, x: toX } : { row: fromRow, x: Math.max(fromX, frame.fromX) };
     return { ...place, point: -1, name, values };
   });
   for (const { point, name, row, x, values } of [...dots, ...tails]

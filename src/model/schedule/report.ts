@@ -127,6 +127,8 @@ export interface Outcome {
   readonly error: string | null;
   /** Set if one order has given different messages. `error` is then one of them. */
   readonly isErrorVarying?: true;
+  /** In a search for faults with an invariant: how many further outputs the runs with this ending have had. */
+  readonly otherOutputs?: number;
   readonly runs: number;
   /** Absolute path of a file for `replay`. */
   readonly schedule: string | null;

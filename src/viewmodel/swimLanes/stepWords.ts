@@ -4,6 +4,7 @@ import { timeByState } from '../../analysis/account/threadStates.ts';
 import type { Effect, EffectKind } from '../../analysis/steps/effects.ts';
 import type { Ending } from '../../analysis/steps/endings.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
+import { describeLock } from '../../analysis/steps/lockNames.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { defaultThresholds } from '../../model/contract/launch.ts';
@@ -13,7 +14,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
+import { t, translateText } from '../../text/translate.ts';
 import { targetOf } from './describeWaits.ts';
 import type { RecordedStop } from './stoppedCalls.ts';
 
@@ -30,9 +31,9 @@ const effectTexts: Readonly<Record<EffectKind, (text: string, effect: Effect, st
   read: (place) => t('reads {0}', place),
   write: (place) => t('writes {0}', place),
   statement: (name) => name,
-  request: (lock) => t('wants {0}', lock),
-  acquire: (lock) => t('gets {0}', lock),
-  release: (lock) => t('releases {0}', lock),
+  request: (lock) => t('wants {0}', translateText(describeLock(lock))),
+  acquire: (lock) => t('gets {0}', translateText(describeLock(lock))),
+  release: (lock) => t('releases {0}', translateText(describeLock(lock))),
   reject: describeRejection,
   throw: () => t('throws'),
   note: (text) => text,

@@ -7,6 +7,7 @@ import { formatAddress } from '../../../explore/cluster/addresses.ts';
 import { signatureOf } from '../../../explore/cluster/compareRuns.ts';
 import { doubtsOf, unreadFields } from '../../../explore/cluster/doubts.ts';
 import { parseExpectation } from '../../../explore/cluster/expectations.ts';
+import { listOutcomes } from '../../../explore/cluster/outcomeOfCluster.ts';
 import { FaultSearch } from '../../../explore/cluster/search.ts';
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
@@ -82,6 +83,8 @@ async function searchCluster(request: BreakRequest, installation: Installation, 
     });
     await unlessCanceled(search.search(), request.signal);
     const { baseline, failing, unconfirmed, runs, orders } = search;
+    // The timeline of a failure tells the names.
+    if (failing === undefined && baseline !== undefined) await session.nameChildren(baseline, search.rules);
     const passingPath = failing === undefined && baseline?.failure === null && request.out !== undefined ? passingPathOf(path) : null;
     if (passingPath !== null) saving.save(passingPath, () => session.save(passingPath, baseline!, search.rules, []));
     const outcome: ExplorationVerdict =
@@ -94,7 +97,7 @@ async function searchCluster(request: BreakRequest, installation: Installation, 
     return {
       version: 1,
       ...outcome,
-      ...reportSeenOutcomes(search.outcomes, { path, save }),
+      ...reportSeenOutcomes(search.outcomes, { path, save }, listOutcomes(search.outcomes.list(), session.nameOf, session.invariants.length > 0)),
       tried,
       doubts: tried.doubts,
       realFiles: tried.sharedFiles,

@@ -78,6 +78,13 @@ export class Session {
     return session;
   }
 
+  /** Learns what the diagram calls the nodes, if the program has started some itself. A command has its name from the start. */
+  async nameChildren({ nodes }: ClusterRun, rules: RunRules): Promise<void> {
+    const { signal } = this.request;
+    const hasUnnamed = nodes.some(({ id, parent }) => parent !== null && !this.#names.has(id));
+    if (hasUnnamed && !signal.aborted) await unlessCanceled(this.#learnNames(rules), signal);
+  }
+
   /** Only a trace has all that names a node, so this records a run without faults. */
   async #learnNames(rules: RunRules): Promise<void> {
     const folder = makeTemporaryFolder(tmpdir());

@@ -54,10 +54,11 @@ test('an invalid option is one line that says what was expected', async () => {
   assert.equal(code, 1);
 });
 
-test('progress shows the rate, the time left and the failures by class', () => {
-  assert.deepEqual(formatProgress(status, 20_000, 500), [
-    '█████░░░░░░░░░░░░░░░ 5,000/20,000  500/s  30 s left  64 in flight',
+test('progress shows a notice, the failures by class, and last the rate and the time left', () => {
+  assert.deepEqual(formatProgress({ ...status, notice: 'paused for 1 s' }, 20_000, 500), [
+    'paused for 1 s',
     'timeout 7, dns 3',
+    '█████░░░░░░░░░░░░░░░ 5,000/20,000  500/s  30 s left  64 in flight',
   ]);
 });
 

@@ -34,6 +34,7 @@ export async function startCluster(program: URL | string, ids: readonly string[]
   // Trace Concurrency opens the run at the first command, and leaves out the reports that compare the states.
   trace.publish({ title: 'Raft', view: 'messages', at: 'appended' });
   trace.publish({ hide: 'stateHash' });
+  trace.publish({ intended: 'request-failed', reason: 'A server refuses a request while it knows no leader, and the client tries again.' });
   const free = await findFreeAddresses(2 * ids.length);
   const addresses = free.slice(ids.length);
   const members = ids.map((id, index) => `${id}=${free[index]}`).join();
@@ -97,6 +98,7 @@ export async function startCluster(program: URL | string, ids: readonly string[]
     addresses,
     async crashLeader() {
       trace.publish({ intended: 'closed-by-peer', reason: 'The client kills the leader.' });
+      trace.publish({ intended: 'left', reason: 'The other servers keep calling the leader that the client has killed.' });
       if (leader!.server.kill('SIGKILL')) await once(leader!.server, 'exit');
       await waitForLeader();
     },

@@ -47,7 +47,8 @@ export function formatProgress({ counts, inFlight, notice }: Status, total: numb
     if (perSecond > 0 && done < total) parts.splice(2, 0, `${formatDuration((total - done) / perSecond)} left`);
   }
   const failures = ranked(counts).flatMap(([outcome, count]) => (isFailure(outcome) ? `${outcome} ${formatCount(count)}` : []));
-  return [parts.join('  '), failures.join(', '), notice ?? ''].filter((line) => line !== '');
+  // The progress comes last, because a status bar shows only the last line.
+  return [notice ?? '', failures.join(', '), parts.join('  ')].filter((line) => line !== '');
 }
 
 export function formatCounts(counts: Counts): string {
