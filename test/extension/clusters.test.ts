@@ -105,6 +105,13 @@ describe('values, states and instances', () => {
     expect((await w.nextRun()).args.join(' ')).toMatch(/^(?=.*--message-fields number1 )(?=.*--node-state role,term )/);
   });
 
+  it('are missing in the shown run, so Run Step by Step offers the open file before it', async () => {
+    const w = await afterOwnRun({}, 'peer.js', 'NONODES');
+    await w.edit('takeover/takeover.cjs');
+    const [, { labels }] = await Promise.all([w.execute('runStepByStep'), w.answer('Select the cluster')]);
+    expect(labels.slice(0, 2)).toEqual(['takeover.cjs', 'peer.js']);
+  });
+
   it('of a run are those that Find a Failure searches', async () => {
     const w = await afterOwnRun({}, 'peer.js', 'instances');
     w.page.send({ kind: 'findFailure' });

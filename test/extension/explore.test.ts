@@ -211,6 +211,12 @@ it.each([
   expect([question.buttons[0], answer]).toEqual(['Stop the Search', expected]);
 });
 
+it('a search that the user has stopped at a real action says so', async () => {
+  const w = openBank();
+  await searchWithQuestion(w, 'Stop the Search');
+  await w.prompt('The search was stopped, so it is unknown whether the program can fail.');
+});
+
 it('only an action that is always allowed is passed to later searches, until it is forgotten', async () => {
   const w = openBank();
   await searchWithQuestion(w, 'Allow for This Search');

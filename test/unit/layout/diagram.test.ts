@@ -10,6 +10,7 @@ import { exportDiagram } from '../../../src/interchange/exportDiagram.ts';
 import { type Arrangement, arrange } from '../../../src/layout/diagram/arrange.ts';
 import { shownCode } from '../../../src/layout/diagram/choosePoints.ts';
 import { defaultDiagramOptions, diagramAxes } from '../../../src/layout/diagram/diagram.ts';
+import { isEvent } from '../../../src/layout/diagram/drawnClocks.ts';
 import { orderOf } from '../../../src/layout/diagram/orderOf.ts';
 import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
@@ -36,6 +37,13 @@ it('a message has the same color in runs with other counts and another order, an
   expect(new Set(Object.values(hues)).size).toBe(3);
 });
 
+it('of more names than colors, the most frequent ones differ', () => {
+  const frequent = ['appendEntries', 'heartbeat', 'vote', 'probe', 'read', 'write'];
+  const texts = [...frequent, ...frequent, 'b', 'c', 'd', 'e', 'f', 'g'];
+  const { names } = arrange(graphOf(traceOfAnnotations(texts.flatMap((text, id) => exchange('a', 'b', `${id}`, text)))), defaultDiagramOptions).diagram;
+  expect(new Set(names.filter(({ count }) => count === 2).map(({ hue }) => hue)).size).toBe(6);
+});
+
 it('opens at the mark that the program has declared', () => {
   const steps = [
     { step: 'opening', text: 'Shop', to: 'messages', id: 'broken' },
@@ -47,17 +55,19 @@ it('opens at the mark that the program has declared', () => {
 });
 
 describe('properties', () => {
-  it('the readable clocks order the drawn events exactly as the full ones do, also through hidden messages', async () => {
+  it('a selection orders the events exactly as the full clocks do, also through hidden messages, and its clock claims no more', async () => {
     const property = fc.property(arbitrarySteps(4, 60), toggled, (steps, names) => {
       const trace = traceOfThreads(4, steps);
       const [graph, full] = [graphOf(trace), indexClocks(trace)];
       const arrangement = arrange(graph, { ...defaultDiagramOptions, toggled: names });
-      const points = drawnPoints(arrangement);
+      const points = drawnPoints(arrangement).filter((point) => isEvent(arrangement, point));
       const clocks = points.map((point) => orderOf(arrangement, point, pastOf(graph, [point])));
       const wrong = clocks.flatMap((a) =>
         clocks.filter((b) => {
-          const isBefore = a !== b && a.clock.every((value, row) => value <= b.clock[row]);
-          return isBefore !== happensBefore(full, graph.points.event[a.point], graph.points.event[b.point]);
+          const isBefore = happensBefore(full, graph.points.event[a.point], graph.points.event[b.point]);
+          const isInPast = a !== b && a.point <= b.past[arrangement.rowOf[graph.points.node[a.point]]];
+          const isLower = a !== b && a.clock.every((value, row) => value <= b.clock[row]);
+          return isInPast !== isBefore || (b.orderedByHidden === 0 ? isLower !== isBefore : isLower && !isBefore);
         }),
       );
       expect(wrong).toEqual([]);

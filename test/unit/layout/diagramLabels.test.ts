@@ -29,6 +29,18 @@ it('a fold across many rows has its count above them', () => {
   expect(above).toMatchObject([{ text: '285 messages' }]);
 });
 
+it('the reason of a crash is not cut to the width of a short band', () => {
+  const bands = [{ row: 0, fromX: 100, toX: 130, text: "Can't add -1.", isDown: true }];
+  const slice = { ...empty, arrows: [], bands } as unknown as DiagramSlice;
+  expect(labelShapes(diagram, slice, frame, null, false)).toMatchObject([{ text: "Can't add -1." }]);
+});
+
+it('an arrow whose send is out of view has its name at the receiver', () => {
+  const slice = { ...empty, arrows: [{ ...lost, fromX: -50, receive: 1, isLost: false, name: 1, values: '' }] } as unknown as DiagramSlice;
+  const names = [{ hue: 0 }, { hue: 1, label: 'POST /put', count: 1 }];
+  expect(labelShapes({ ...diagram, names }, slice, frame, null, false)).toMatchObject([{ text: 'POST /put', y: middleOf(frame, 1) - 16 }]);
+});
+
 it('the label of a node that is down stands below the hatching', () => {
   const slice = {
     ...empty,

@@ -70,11 +70,14 @@ describe('a hidden message', () => {
     expect(pictureOf(arranged(trace)).slice.links).toEqual([]);
   });
 
-  it('is drawn while a clock is shown, and named beside the clocks that depend on it', () => {
-    const focuses = [slice.dots[0], slice.dots.at(-1)!].map(({ point }) => describePoint(new TraceIndex(trace), arrangement, [point]));
-    const pictures = [null, focuses[1]].map((order) => drawDiagram(arrangement.diagram, slice, { ...frame, hasClocks: false }, order));
+  it('changes no clock, but is drawn and counted for the events that it orders, which are not concurrent', () => {
+    const sent = slice.dots.find(({ row, kind }) => row === 2 && kind === 'send')!;
+    const focus = describePoint(new TraceIndex(trace), arrangement, [sent.point]);
+    const pictures = [null, focus].map((order) => drawDiagram(arrangement.diagram, slice, frame, order));
     expect(pictures.map((shapes) => shapes.some(({ sign }) => sign === 'indirect'))).toEqual([false, true]);
-    expect(focuses.map(({ clockNotes }) => clockNotes)).toEqual([[], [expect.stringContaining('hidden messages')]]);
+    expect(pictures[0]).toContainEqual(expect.objectContaining({ text: expect.stringContaining('Hidden messages order some events') }));
+    expect(focus).toMatchObject({ clock: [0, 0, 1], counts: { before: 2, concurrent: 0, after: 1 } });
+    expect(focus.clockNotes).toEqual([expect.stringMatching(/hidden messages .*: 2\.$/)]);
   });
 });
 
@@ -90,7 +93,7 @@ describe('a long run', () => {
     expect(describePoint(new TraceIndex(trace), folded, [point]).clockNotes).toEqual([
       'This vector clock also counts the collapsed events before it: 238.',
     ]);
-    expect(exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toContain('>Vector clocks also count the collapsed events.<');
+    expect(exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toContain('>Clocks also count the collapsed events.<');
   });
 
   it('leaves out the clocks that have no room, and says so', () => {

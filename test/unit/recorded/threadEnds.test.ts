@@ -40,16 +40,16 @@ async function endOf(create: string, answer: string, end: string) {
 const idle = 'setInterval(() => {}, 1000);';
 const survivor = `${idle} process.on('uncaughtException', () => setImmediate(() => parentPort.postMessage(1))); throw new Error('caught');`;
 
-it('a terminated worker has an ordinary end, and its start and end count in the clocks', async () => {
+it('a terminated worker has an ordinary end, and its start and end pass clocks on without counting', async () => {
   const { parent, child, faults, line } = await endOf('new Worker', idle, 'child.terminate()');
   expect([...parent.slice(0, 4), ...child].map(({ title, clock }) => `${clock} ${title}`)).toEqual([
-    '1,0,0 app.mjs created child.cjs',
-    '2,2,0 app.mjs received done from child.cjs',
-    '3,2,0 app.mjs terminated child.cjs',
-    '4,3,0 app.mjs learned that child.cjs had ended',
-    '1,1,0 child.cjs started',
-    '1,2,0 child.cjs sent done to app.mjs',
-    '3,3,0 child.cjs ended: terminated',
+    '0,0,0 app.mjs created child.cjs',
+    '1,1,0 app.mjs received done from child.cjs',
+    '1,1,0 app.mjs terminated child.cjs',
+    '1,1,0 app.mjs learned that child.cjs had ended',
+    '0,0,0 child.cjs started',
+    '0,1,0 child.cjs sent done to app.mjs',
+    '1,1,0 child.cjs ended: terminated',
   ]);
   expect([faults, parent[3].states.rows[1]]).toEqual([[], 'ended']);
   expect(line).toMatchObject([{ fromX: child[0].x, toX: child[2].x, isDown: false }]);
@@ -88,7 +88,7 @@ it.each([
 it('a call after the end of a worker has not terminated it', async () => {
   const sleep = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000);';
   const { parent, child } = await endOf('new Worker', 'process.exitCode = 1;', `${sleep} child.terminate();`);
-  expect([parent[2].title, child.at(-1)!.clock[0]]).toEqual(['app.mjs learned that child.cjs had ended', 1]);
+  expect([parent[2].title, child.at(-1)!.clock[0]]).toEqual(['app.mjs learned that child.cjs had ended', 0]);
   expect(child.at(-1)!.title).toBe('child.cjs went down: exit code 1');
 });
 

@@ -19,7 +19,7 @@ const files = {
     /* Or as
        explained. */
     send('VOTE', { type: 'append ack' }, Kind.Prepare, "eleição", 'a\\nPING', \`PRE-VOTE \${term}\`, '{\\"op\\":\\"kv.put\\"}');
-    reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711);`,
+    reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711, word === 'elect');`,
   'node_modules/library.js': "send('heartbeat');",
   'config.json': '{ "password": "configured" }',
 };
@@ -128,6 +128,19 @@ it('property: a random token is never recorded, where a word of the source alway
       for (const send of sendsOf(token)) expect(recordedBy(send)).not.toContain(token);
     }),
   );
+});
+
+it('a message that is a text of the user has it as its name in any letter case, and no other text is recorded', () => {
+  const sendsOfText = (text: string): readonly Send[] => [
+    (names) => nameInValue(text, names),
+    (names) => write(names, `${text}\n`),
+    (names) => write(names, `${JSON.stringify(text)}\n`),
+    (names) => write(names, sized([0, 0, 0], serialize(text))),
+  ];
+  const countRecorded = (text: string, name = text) => sendsOfText(text).filter((send) => recordedBy(send).includes(`"${name}"`)).length;
+  expect([countRecorded('append ack'), countRecorded('Prepare'), countRecorded('elect 3', 'elect')]).toEqual([4, 4, 4]);
+  const others = [countRecorded('swordfish'), countRecorded('prepare'), countRecorded('heartbeat'), countRecorded('send money', 'send')];
+  expect(others).toEqual([0, 0, 0, 0]);
 });
 
 it('the field that the user has named needs no spelling', () => {
