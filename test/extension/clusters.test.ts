@@ -106,7 +106,7 @@ describe('values, states and instances', () => {
   });
 
   it('are missing in the shown run, so Run Step by Step offers the open file before it', async () => {
-    const w = await afterOwnRun({}, 'peer.js', 'NONODES');
+    const w = await afterOwnRun({}, 'peer.js', 'crawl');
     await w.edit('takeover/takeover.cjs');
     const [, { labels }] = await Promise.all([w.execute('runStepByStep'), w.answer('Select the cluster')]);
     expect(labels.slice(0, 2)).toEqual(['takeover.cjs', 'peer.js']);
