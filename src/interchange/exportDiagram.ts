@@ -50,7 +50,14 @@ export function exportDiagram(
     );
   const width =
     left + Math.max(400, (extent.toX - extent.fromX) * Math.max(hasClocks ? clockColumnWidth : columnWidth, clockSpacing(slice.dots)));
-  const frame = { ...extent, left, width, rowHeight: hasClocks ? Math.max(rowHeight, clockRowHeight(rows)) : rowHeight, rows, clockLength: hasClocks ? rows : 0 };
+  const frame = {
+    ...extent,
+    left,
+    width,
+    rowHeight: hasClocks ? Math.max(rowHeight, clockRowHeight(rows)) : rowHeight,
+    rows,
+    clockLength: hasClocks ? rows : 0,
+  };
   return diagramSvg(titleOfRun(trace.header), diagram, slice, frame, null);
 }
 

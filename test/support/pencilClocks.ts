@@ -36,7 +36,9 @@ export function wrongClocks(arrangement: Arrangement): readonly string[] {
     const own = byRow.get(dot.row)!;
     const senders = (arrowsTo.get(placeOfDot(dot)) ?? []).map(([x, y]) => dotAt.get(placeOf(x, y)));
     const known = [own[own.indexOf(dot) - 1], ...senders].flatMap((other) => (other === undefined ? [] : [clockOf(other)]));
-    const clock = arrangement.nodes.map((_, row) => Math.max(0, ...known.map((each) => each[row])) + Number(row === dot.row && isCounted(dot)));
+    const clock = arrangement.nodes.map(
+      (_, row) => Math.max(0, ...known.map((each) => each[row])) + Number(row === dot.row && isCounted(dot)),
+    );
     return clocks.set(dot, clock).get(dot)!;
   };
   const written = readClocks(shapes);

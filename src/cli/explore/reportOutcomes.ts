@@ -17,7 +17,11 @@ export interface OutcomeFiles<AnyRun> {
 const maxOutputLines = 1000;
 
 /** For a search that has tried only some runs. A single outcome needs no schedule of its own. `all`: replaces their list. */
-export function reportSeenOutcomes<AnyRun>(outcomes: Outcomes<AnyRun>, files: OutcomeFiles<AnyRun>, all: readonly SeenOutcome<AnyRun>[] = outcomes.list()): ListedOutcomes {
+export function reportSeenOutcomes<AnyRun>(
+  outcomes: Outcomes<AnyRun>,
+  files: OutcomeFiles<AnyRun>,
+  all: readonly SeenOutcome<AnyRun>[] = outcomes.list(),
+): ListedOutcomes {
   const { isVarying } = outcomes;
   const seen = isVarying ? outcomes.listEndings() : all;
   return { outcomes: reportOutcomes(seen, isVarying || seen.length === 1 ? null : files), isOutputVarying: isVarying };

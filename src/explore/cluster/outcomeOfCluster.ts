@@ -28,7 +28,11 @@ export function outcomeOfCluster(run: ClusterRun, nameInDiagram?: NameOf): RunOu
  * With the names that the nodes have in the diagram.
  * @param hasInvariants - whether they say what matters. Runs that end in the same way are then one outcome, whatever they have printed
  */
-export function listOutcomes(seen: readonly SeenOutcome<ClusterRun>[], nameOf: NameOf, hasInvariants: boolean): readonly SeenOutcome<ClusterRun>[] {
+export function listOutcomes(
+  seen: readonly SeenOutcome<ClusterRun>[],
+  nameOf: NameOf,
+  hasInvariants: boolean,
+): readonly SeenOutcome<ClusterRun>[] {
   const named = seen.map((each) => (each.run === null ? each : { ...each, output: outcomeOfCluster(each.run, nameOf).output }));
   if (!hasInvariants) return named;
   return [...Map.groupBy(named, ({ ending, error }) => `${ending} ${error}`).values()].map((equal) => ({

@@ -149,7 +149,11 @@ function tellStep({ node, atMs, before, after, place, cause }: StateStep, nameOf
 }
 
 function describeFields(fields: NodeState): string {
-  return cleanText(Object.entries(fields).map(([field, value]) => `${field} = ${value}`).join(', '));
+  return cleanText(
+    Object.entries(fields)
+      .map(([field, value]) => `${field} = ${value}`)
+      .join(', '),
+  );
 }
 
 function describeViolation(

@@ -13,7 +13,19 @@ import { grayHue, hueOfThread } from '../hue.ts';
 import { type BandLabel, labelStates } from './bandLabels.ts';
 import { chooseNames } from './chooseNames.ts';
 import { type Chosen, choosePoints, shownCode } from './choosePoints.ts';
-import { type Band, type Diagram, type DiagramName, type DiagramOptions, type Extent, type Fold, type Highlight, launcherKey, type Partition, type Silence, type Violation } from './diagram.ts';
+import {
+  type Band,
+  type Diagram,
+  type DiagramName,
+  type DiagramOptions,
+  type Extent,
+  type Fold,
+  type Highlight,
+  launcherKey,
+  type Partition,
+  type Silence,
+  type Violation,
+} from './diagram.ts';
 import { placeFaults } from './faultMarks.ts';
 import { type Placed, placeInLogicalTime, placeInRealTime } from './placePoints.ts';
 

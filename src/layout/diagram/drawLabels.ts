@@ -27,7 +27,13 @@ const maxEarlyMarkLength = 24;
 const maxRowsInView = 10;
 
 /** `hasHiddenOrder`: whether the range has an indirect arrow, drawn or not. */
-export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null, hasHiddenOrder: boolean): readonly SignedShape[] {
+export function labelShapes(
+  diagram: Diagram,
+  slice: DiagramSlice,
+  frame: Frame,
+  order: Order | null,
+  hasHiddenOrder: boolean,
+): readonly SignedShape[] {
   const room = new LabelRoom(frame);
   const [top, bottom] = [margins.top / 2 - 2, bottomOf(frame) + 9];
   const clocks = frame.clockLength ? clockShapes(room, diagram, slice, frame, order, top, hasHiddenOrder) : [];
@@ -134,7 +140,8 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
     // A label that passed the end of its band would stand under another state. The reason of a crash has a color of its own.
     const mayOverhang = band.isDown || band.toX >= Math.min(frame.toX, endX);
     const text =
-      [band.text, band.text.split(' · ')[0]].find((each) => mayOverhang || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
+      [band.text, band.text.split(' · ')[0]].find((each) => mayOverhang || textWidth(each) <= width + 8) ??
+      cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
     if (frame.clockLength) places.push([x + 2, y - labelOffset]);
     // Text is hard to read on hatching.

@@ -92,7 +92,12 @@ function describeClock(arrangement: Arrangement, point: number, folded: number, 
       : []),
     ...(folded > 0 ? [t('This vector clock also counts the collapsed events before it: {0}.', formatCount(folded))] : []),
     ...(orderedByHidden > 0
-      ? [t('Events that hidden messages or connections order with this one, although the clocks do not show it: {0}.', formatCount(orderedByHidden))]
+      ? [
+          t(
+            'Events that hidden messages or connections order with this one, although the clocks do not show it: {0}.',
+            formatCount(orderedByHidden),
+          ),
+        ]
       : []),
   ];
 }

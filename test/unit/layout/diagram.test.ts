@@ -40,7 +40,10 @@ it('a message has the same color in runs with other counts and another order, an
 it('of more names than colors, the most frequent ones differ', () => {
   const frequent = ['appendEntries', 'heartbeat', 'vote', 'probe', 'read', 'write'];
   const texts = [...frequent, ...frequent, 'b', 'c', 'd', 'e', 'f', 'g'];
-  const { names } = arrange(graphOf(traceOfAnnotations(texts.flatMap((text, id) => exchange('a', 'b', `${id}`, text)))), defaultDiagramOptions).diagram;
+  const { names } = arrange(
+    graphOf(traceOfAnnotations(texts.flatMap((text, id) => exchange('a', 'b', `${id}`, text)))),
+    defaultDiagramOptions,
+  ).diagram;
   expect(new Set(names.filter(({ count }) => count === 2).map(({ hue }) => hue)).size).toBe(6);
 });
 

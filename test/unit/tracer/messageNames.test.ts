@@ -12,7 +12,7 @@ import { nameInValue } from '../../../src/tracer/features/messages/names/valueNa
 import type { Stream } from '../../../src/tracer/features/messages/stream.ts';
 
 /** These tests are about where a name is in a message, so the source spells all but a few texts. spelledNames.test.ts has the rule. */
-const spells = (text: string) => !/48213|7f3a/.test(text);
+const spells = (text: string) => !/48213|7f3a|alice says|AKIA|private/.test(text);
 const spelling = { spells, userSpells: spells };
 const thorough = { hasFullDetail: true, clock: { time: 0 }, observe: () => {} };
 
@@ -203,7 +203,7 @@ describe('in a value', () => {
     const proxy = new Proxy({ type: 'a' }, { get: fail, getOwnPropertyDescriptor: fail, getPrototypeOf: fail });
     expect(
       [withGetter, proxy, Object.create({ type: 'inherited' }), ['first', 'second'], 'text'].map((each) => nameInValue(each, names())),
-    ).toEqual(['plain', '', '', 'first', '']);
+    ).toEqual(['plain', '', '', 'first', 'text']);
   });
 
   it('has the shapes of JSON, and lists the keys that are no secrets', () => {

@@ -88,9 +88,10 @@ function write(names: MessageNames, ...chunks: readonly (string | Buffer)[]): vo
   for (const chunk of chunks) nameWrite(names, stream, chunk, false, stream.namedUntil, Buffer.byteLength(chunk));
 }
 
+const sized = (start: readonly number[], body: string | Buffer) => Buffer.from([...start, body.length, ...Buffer.from(body)]);
+
 /** Each way in which a text can get from a message into a trace. */
 function sendsOf(text: string): readonly Send[] {
-  const sized = (start: readonly number[], body: string | Buffer) => Buffer.from([...start, body.length, ...Buffer.from(body)]);
   const upgrade = 'GET / HTTP/1.1\r\nUpgrade: websocket\r\n\r\n';
   const values = [{ type: text }, { command: `AUTH ${text}` }, { data: text }, { [text]: 5 }, [text, {}]];
   return [

@@ -97,7 +97,11 @@ async function searchCluster(request: BreakRequest, installation: Installation, 
     return {
       version: 1,
       ...outcome,
-      ...reportSeenOutcomes(search.outcomes, { path, save }, listOutcomes(search.outcomes.list(), session.nameOf, session.invariants.length > 0)),
+      ...reportSeenOutcomes(
+        search.outcomes,
+        { path, save },
+        listOutcomes(search.outcomes.list(), session.nameOf, session.invariants.length > 0),
+      ),
       tried,
       doubts: tried.doubts,
       realFiles: tried.sharedFiles,

@@ -58,6 +58,9 @@ async function runWithStandIn(): Promise<void> {
 // Trace Concurrency opens the run at its requests.
 const trace = channel('trace-concurrency');
 trace.publish({ title: 'Job', view: 'timeline', at: 'fetchAll' });
-trace.publish({ intended: 'slow-await', reason: 'The job keeps to its rate, and pauses after a 429.' });
+trace.publish({
+  intended: 'slow-await',
+  reason: 'The job keeps to its rate, and pauses after a 429.',
+});
 if (process.argv[2] === undefined) await runWithStandIn();
 else await runJob(process.argv[2], 'results.db');

@@ -65,9 +65,15 @@ export function isPacket(head: Uint8Array, length: number, names: MessageNames):
   if (startsWithLength(head, length)) return false;
   const keyword = keywordIn(head, length);
   if (keyword === '' && hasOtherFraming(head)) return false;
-  if (keyword === '') return head[0] === 0x22 || findJson(head, length) > 0 || names.ofText(lineIn(head, length)) !== '';
+  if (keyword === '') return head[0] === 0x22 || findJson(head, length) > 0 || isNamedText(head, length, names);
   // The start of an upgrade to a WebSocket.
   return !'HTTP'.startsWith(keyword) && !'GET /'.startsWith(textOf(head, 0, length < 5 ? length : 5));
+}
+
+/** The first bytes of a header can be a word of the source too. */
+function isNamedText(head: Uint8Array, length: number, names: MessageNames): boolean {
+  const start = textOf(head, 0, length < 5 ? length : 5);
+  return !'HTTP/'.startsWith(start) && !'Conte'.startsWith(start) && names.ofText(lineIn(head, length)) !== '';
 }
 
 /** A line of JSON, a command of Redis, or a header of the Language Server Protocol. */
