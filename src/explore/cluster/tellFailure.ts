@@ -136,7 +136,7 @@ export function headlineOf({ kind, detail }: ClusterFailure): string {
 function tellStep({ node, atMs, before, after, place, cause }: StateStep, nameOf: NameOf): StorySentence {
   const changed = Object.entries(after).filter(([field, value]) => value !== before?.[field]);
   const change = at(describeFields(Object.fromEntries(changed)), place);
-  const places = [cause?.receipt.message!.place ?? [], place ?? []].flat();
+  const places = [cause?.receipt.message?.place ?? [], place ?? []].flat();
   if (cause === undefined) {
     const event = translatableText('{0} changes to {1}', nameOf(node), change);
     return { text: translatableText('At {0}, {1}.', duration(atMs), event), atMs, places };
