@@ -106,10 +106,10 @@ describe('values, states and instances', () => {
   });
 
   it('are missing in the shown run, so Run Step by Step offers the open file before it', async () => {
-    const w = await afterOwnRun({}, 'peer.js', 'crawl');
-    await w.edit('takeover/takeover.cjs');
+    const w = await afterOwnRun({}, 'crawl.js', 'crawl');
+    await w.edit('peer.js');
     const [, { labels }] = await Promise.all([w.execute('runStepByStep'), w.answer('Select the cluster')]);
-    expect(labels.slice(0, 2)).toEqual(['takeover.cjs', 'peer.js']);
+    expect(labels.slice(0, 2)).toEqual(['peer.js', 'crawl.js']);
   });
 
   it('of a run are those that Find a Failure searches', async () => {

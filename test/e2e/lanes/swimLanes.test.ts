@@ -59,7 +59,7 @@ else answer();`);
     const { trace, chosen, arranged } = drawn;
     const { message } = chosen.messages[at];
     const event = trace.messages.send[message];
-    const clock = [3 + at, 0, 0];
+    const clock = [1 + at, 0, 0];
     expect(clocksOfMessages(trace, [message])[0][0]).toEqual(clock);
     expect(clockAt(trace, event).map(({ value }) => value)).toEqual(clock);
     expect(orderOf(arranged, arranged.graph.points.event.indexOf(event), new Int32Array(3)).clock).toEqual(clock);
