@@ -106,7 +106,9 @@ describe('values, states and instances', () => {
   });
 
   it('are missing in the shown run, so Run Step by Step offers the open file before it', async () => {
-    const w = await afterOwnRun({}, 'crawl.js', 'crawl');
+    const w = openWindow({ files: { ...files, 'crawl.js': '' } });
+    await (await w.startRun('crawl.js')).end('crawl');
+    await until(() => w.contexts.timelineInPanel);
     await w.edit('peer.js');
     const [, { labels }] = await Promise.all([w.execute('runStepByStep'), w.answer('Select the cluster')]);
     expect(labels.slice(0, 2)).toEqual(['peer.js', 'crawl.js']);

@@ -34,9 +34,11 @@ it('a button counts the empty replies, shows them, and hides them again', async 
   await expect.poll(shownCount, { timeout: timeoutMs }).toBe(atFirst);
 });
 
-it('the panel of a silent cluster lists where its nodes wait', async () => {
+it('the panel of a silent cluster lists where its nodes wait, and one click adds its launcher', async () => {
   const page = await openMessagesOf('droppedToken');
   const waits = page.locator('.messages section', { hasText: 'No message in the last' }).getByRole('listitem');
+  await expect.poll(() => waits.count(), { timeout: timeoutMs }).toBe(2);
+  await page.getByRole('button', { name: 'Show the launcher droppedToken' }).click();
   await expect.poll(() => waits.count(), { timeout: timeoutMs }).toBe(3);
   expect(await waits.last().innerText()).toBe('droppedToken second waits at droppedToken.mjs:9');
 });

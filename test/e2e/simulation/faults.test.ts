@@ -124,7 +124,8 @@ it('a tie gives two chiefs, its faults repeat that, and the story names the call
     const tie = await session.run(planContest(12, ['partition'], new Knowledge(baseline, usualRules.durationMs, false)), usualRules);
     const again = await session.run(tie.plan, usualRules, { isExplained: true });
     expect([baseline.failure, again.history]).toEqual([null, tie.history]);
-    expect(translateText(session.tell(again).at(-1).text)).toMatch(/\(chiefs\.cjs:24\) violates.*received yes.*received yes/);
+    const story = session.tell(again).map(({ text }) => translateText(text));
+    expect(story.join(' ')).toMatch(/received yes.*received yes.*\(chiefs\.cjs:24\) violates/);
   });
 });
 

@@ -87,7 +87,8 @@ it('the story has the times of the diagram, and names the message that waits beh
   const [second, third, paused] = [sentNs[1], sentNs[2], sentences[0].atMs * 1e6].map(formatDuration);
   const story = sentences.map(({ text }) => translateText(text).replace(/ \(instances.cjs:\d+\)/, ''));
   expect(paused).not.toBe(second);
-  expect(story.slice(0, -1).sort()).toEqual(
+  expect(story.at(-2)).toMatch(/right changes to phase = Alone/);
+  expect(story.slice(0, -2).sort()).toEqual(
     [
       `At ${second}, left sends count to right, and it arrives 200 ms late.`,
       `At ${second}, left sends count to right. At ${paused}, right pauses for 1.00 ms.`,
