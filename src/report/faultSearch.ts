@@ -89,7 +89,7 @@ function failureParagraphs(failure: FoundFailure, runs: string, duration: string
       { text: failure.error, kind: 'error' },
       ...doubtLines(tried.doubts),
     ],
-    [{ ...storyHeading(faults.length, isShrunk), emphasis: 'heading' }, ...storyLines(sentences)],
+    [{ ...storyHeading(faults.length, isShrunk, kind === 'invariant'), emphasis: 'heading' }, ...storyLines(sentences)],
     [
       ...limitLines(tried),
       { text: mayHideViolation ? 'To search only for violated invariants, add --fail-on invariant.' : '', editorText: '' },
@@ -97,10 +97,13 @@ function failureParagraphs(failure: FoundFailure, runs: string, duration: string
   ];
 }
 
-function storyHeading(faults: number, isShrunk: boolean): Line {
+/** `hasChanges`: whether changes of state stand between the faults. */
+function storyHeading(faults: number, isShrunk: boolean, hasChanges: boolean): Line {
   if (faults === 0) return { text: t('It fails without any injected fault:') };
   if (!isShrunk) return { text: t('The search was canceled before it knew which of these faults are needed:') };
   const editorText = t('These events lead to the failure. Each fault is needed to cause it:');
+  if (hasChanges)
+    return { text: `These events lead to it. It needs ${faults === 1 ? 'the fault' : `all ${faults} faults`} among them:`, editorText };
   return { text: `It needs ${faults === 1 ? 'this fault' : `each of these ${faults} faults`}:`, editorText };
 }
 

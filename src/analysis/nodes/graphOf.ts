@@ -29,7 +29,6 @@ import { findLauncher } from './launcher.ts';
 import { createPeers, isLost } from './missingEnds.ts';
 import { createNames } from './nameMessages.ts';
 import { acceptDetail, fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
-import { findStateTriggers } from './stateTriggers.ts';
 
 const ofConnections: ReadonlySet<number> = new Set([transportCode.tcp, transportCode.unix]);
 
@@ -77,7 +76,7 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
     hiddenNames: hiddenNamesOf(trace),
     ...(opening?.view === 'messages' && { openingMark: opening.at }),
   };
-  const whole = { ...graph, stateTriggers: findStateTriggers(trace, graph), ...(faults && { simulation: faults.finish(graph) }) };
+  const whole = faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
   const launcher = hasOutput ? graphOf(trace).launcher : findLauncher(trace, whole);
   return { ...whole, launcher, acknowledgements: findAcknowledgements(trace, whole), hasUnseenSockets: hasUnseenSockets(trace) };
 }

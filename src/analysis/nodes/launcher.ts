@@ -10,10 +10,10 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
 import { futureOf } from './cuts.ts';
 import { isWithCreator } from './nameMessages.ts';
 import { type NodeGraph, pointCode } from './nodeGraph.ts';
+import { findStateChanges } from './stateChanges.ts';
 
 /** Undefined if there is none. `graph`: without output. O(messages + points) for each node that talks only with its children. */
 export function findLauncher(trace: Trace, graph: NodeGraph): number | undefined {
@@ -66,8 +66,8 @@ function hasOwnPart({ points, messages, simulation }: NodeGraph, node: number): 
 }
 
 function onlyStartsAndStops(graph: NodeGraph, launcher: number, own: readonly number[], others: readonly number[]): boolean {
-  const { points, messages, stateTriggers } = graph;
-  const work = [...others.map((message) => messages.send[message]), ...(stateTriggers?.keys() ?? [])].filter((point) => point >= 0);
+  const { points, messages } = graph;
+  const work = [...others.map((message) => messages.send[message]), ...findStateChanges(graph).keys()].filter((point) => point >= 0);
   for (let point = 0; point < points.count; point++) if (points.kind[point] === pointCode.mark) work.push(point);
 
   const firstWork = new Map<number, number>();
@@ -85,8 +85,8 @@ function onlyStartsAndStops(graph: NodeGraph, launcher: number, own: readonly nu
   });
 }
 
-/** The same points, but all messages of the launcher have one name, which is an aside. O(messages), once for each graph. */
-export const withFoldedLauncher: (graph: NodeGraph) => NodeGraph = oncePerTrace((graph: NodeGraph) => {
+/** The same points, but all messages of the launcher have one name, which is an aside. O(messages). */
+export function withFoldedLauncher(graph: NodeGraph): NodeGraph {
   const { launcher, messages, names } = graph;
   if (launcher === undefined) return graph;
   const isFolded = (name: number, message: number): boolean =>
@@ -97,4 +97,4 @@ export const withFoldedLauncher: (graph: NodeGraph) => NodeGraph = oncePerTrace(
     names: [...names, { text: '', isReply: false, aside: 'launcher' }],
     messages: { ...messages, name: messages.name.map((name, message) => (isFolded(name, message) ? names.length : name)) },
   };
-});
+}

@@ -138,7 +138,10 @@ export interface NodeGraph {
   /** See `ThreadNode.hiddenNames`. */
   readonly hiddenNames?: ReadonlySet<string>;
   readonly states: readonly NodeState[];
-  /** By the point of each change of state: the receive that has caused it, or else the first change of its step, which may be itself. */
+  /**
+   * By the point of each change of state: the receive that has caused it, or else the first change of its step, which may be itself.
+   * Set by `withStateTriggers`.
+   */
   readonly stateTriggers?: ReadonlyMap<number, number>;
   /** Each is a list of groups of nodes. Empty when all can reach each other again. */
   readonly partitions: readonly (readonly (readonly number[])[])[];

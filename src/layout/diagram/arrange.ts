@@ -1,5 +1,6 @@
 // Arranges the graph of a run as a space-time diagram: its rows, positions, bands, folds and partitions.
 
+import { withStateTriggers } from '../../analysis/causes/stateTriggers.ts';
 import { checkInvariants } from '../../analysis/nodes/checkInvariants.ts';
 import { pastOf } from '../../analysis/nodes/cuts.ts';
 import { type FinalSilence, findFinalSilence } from '../../analysis/nodes/finalSilence.ts';
@@ -55,7 +56,7 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
     );
   const violated = isPartial ? [] : [...findLastFailure(trace, plain), ...checkInvariants(trace).filter(({ points }) => points.length > 0)];
   const arranged = arrange(
-    graph,
+    withStateTriggers(trace, graph),
     options,
     graph === plain ? violated : violated.map((each) => ({ ...each, points: each.points.map(samePoint) })),
     isPartial ? null : findFinalSilence(trace, graph),

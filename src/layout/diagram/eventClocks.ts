@@ -1,5 +1,6 @@
 // The vector clocks that the timeline shows. They are those of the Messages view, so that an event has one clock.
 
+import { withStateTriggers } from '../../analysis/causes/stateTriggers.ts';
 import { graphOf } from '../../analysis/nodes/graphOf.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
@@ -18,7 +19,7 @@ export interface ClockEntry {
 /** With more messages, arranging them would delay the hover card, or each update of a live run. */
 const maxMessages = { ended: 50_000, live: 2_000 };
 
-const arrangementOf = oncePerTrace((trace) => arrange(graphOf(trace), defaultDiagramOptions));
+const arrangementOf = oncePerTrace((trace) => arrange(withStateTriggers(trace, graphOf(trace)), defaultDiagramOptions));
 
 /** The clock of an event, or else that of the last counted event of its thread before it. Empty if there is none. O(points × rows). */
 export function clockAt(trace: Trace, event: EventIndex, message: MessageIndex = -1): readonly ClockEntry[] {
