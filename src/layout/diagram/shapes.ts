@@ -81,7 +81,9 @@ export const clockSizes = { top: 12, entry: 11 } as const;
 
 /** The least height of a row that has its clocks, and the labels of the next row below them. */
 export function clockRowHeight(clockLength: number): number {
-  return clockSizes.top + clockLength * clockSizes.entry + 38;
+  // One number leaves room for labels beside it.
+  const labelHeight = clockLength === 1 ? 24 : 38;
+  return clockSizes.top + clockLength * clockSizes.entry + labelHeight;
 }
 
 /** The clocks of the last row reach beyond its half. */
