@@ -105,6 +105,15 @@ describe('values, states and instances', () => {
     expect((await w.nextRun()).args.join(' ')).toMatch(/^(?=.*--message-fields number1 )(?=.*--node-state role,term )/);
   });
 
+  it('are missing in the shown run, so Run Step by Step offers the open file before it', async () => {
+    const w = openWindow({ files: { ...files, 'crawl.js': '' } });
+    await (await w.startRun('crawl.js')).end('crawl');
+    await until(() => w.contexts.timelineInPanel);
+    await w.edit('peer.js');
+    const [, { labels }] = await Promise.all([w.execute('runStepByStep'), w.answer('Select the cluster')]);
+    expect(labels.slice(0, 2)).toEqual(['peer.js', 'crawl.js']);
+  });
+
   it('of a run are those that Find a Failure searches', async () => {
     const w = await afterOwnRun({}, 'peer.js', 'instances');
     w.page.send({ kind: 'findFailure' });

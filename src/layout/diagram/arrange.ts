@@ -1,10 +1,12 @@
 // Arranges the graph of a run as a space-time diagram: its rows, positions, bands, folds and partitions.
 
+import { withStateTriggers } from '../../analysis/causes/stateTriggers.ts';
 import { checkInvariants } from '../../analysis/nodes/checkInvariants.ts';
 import { pastOf } from '../../analysis/nodes/cuts.ts';
 import { type FinalSilence, findFinalSilence } from '../../analysis/nodes/finalSilence.ts';
 import { graphOf, graphWithOutputOf } from '../../analysis/nodes/graphOf.ts';
 import { type Failure, findLastFailure } from '../../analysis/nodes/lastFailure.ts';
+import { withFoldedLauncher } from '../../analysis/nodes/launcher.ts';
 import { fateCode, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { t, translateText } from '../../text/translate.ts';
@@ -12,7 +14,19 @@ import { grayHue, hueOfThread } from '../hue.ts';
 import { type BandLabel, labelStates } from './bandLabels.ts';
 import { chooseNames } from './chooseNames.ts';
 import { type Chosen, choosePoints, shownCode } from './choosePoints.ts';
-import type { Band, Diagram, DiagramName, DiagramOptions, Extent, Fold, Highlight, Partition, Silence, Violation } from './diagram.ts';
+import {
+  type Band,
+  type Diagram,
+  type DiagramName,
+  type DiagramOptions,
+  type Extent,
+  type Fold,
+  type Highlight,
+  launcherKey,
+  type Partition,
+  type Silence,
+  type Violation,
+} from './diagram.ts';
 import { placeFaults } from './faultMarks.ts';
 import { type Placed, placeInLogicalTime, placeInRealTime } from './placePoints.ts';
 
@@ -42,7 +56,7 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
     );
   const violated = isPartial ? [] : [...findLastFailure(trace, plain), ...checkInvariants(trace).filter(({ points }) => points.length > 0)];
   const arranged = arrange(
-    graph,
+    withStateTriggers(trace, graph),
     options,
     graph === plain ? violated : violated.map((each) => ({ ...each, points: each.points.map(samePoint) })),
     isPartial ? null : findFinalSilence(trace, graph),
@@ -55,11 +69,12 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
 
 /** O(points log points). */
 export function arrange(
-  graph: NodeGraph,
+  whole: NodeGraph,
   options: DiagramOptions,
   violated: readonly Failure[] = [],
   silence: FinalSilence | null = null,
 ): Arrangement {
+  const graph = options.toggled.includes(launcherKey) ? whole : withFoldedLauncher(whole);
   const [names, labels] = [chooseNames(graph, options.toggled), labelStates(graph)];
   const injected = graph.simulation?.faults.map(({ point }) => point) ?? [];
   const chosen = choosePoints(graph, names, labels, options, [...violated.map(({ points }) => points[0]), ...injected]);
@@ -98,6 +113,7 @@ export function arrange(
   const diagram: Diagram = {
     axis: options.axis,
     nodes,
+    ...(graph.launcher !== undefined && { launcher: graph.nodes[graph.launcher].name }),
     omittedNodes: chosen.omittedNodes,
     silentNodes: countSilentNodes(graph),
     names,

@@ -26,10 +26,17 @@ const maxEarlyMarkLength = 24;
 /** Below more rows, a label may be scrolled out of view. */
 const maxRowsInView = 10;
 
-export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): readonly SignedShape[] {
+/** `hasHiddenOrder`: whether the range has an indirect arrow, drawn or not. */
+export function labelShapes(
+  diagram: Diagram,
+  slice: DiagramSlice,
+  frame: Frame,
+  order: Order | null,
+  hasHiddenOrder: boolean,
+): readonly SignedShape[] {
   const room = new LabelRoom(frame);
   const [top, bottom] = [margins.top / 2 - 2, bottomOf(frame) + 9];
-  const clocks = frame.hasClocks ? clockShapes(room, diagram, slice, frame, order, top) : [];
+  const clocks = frame.clockLength ? clockShapes(room, diagram, slice, frame, order, top, hasHiddenOrder) : [];
   const centered = (x: number, text: string): number => pixelOf(frame, x) - textWidth(text) / 2;
   const offsets = [labelOffset, ...(frame.rowHeight >= 70 ? [labelOffset + 12] : [])].flatMap((offset) => [-offset, offset]);
   const around = (x: number, row: number, text: string): [number, number][] =>
@@ -52,7 +59,7 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   }
   addFaultLabels(room, diagram, frame);
   const selected = slice.dots.find(({ point }) => point === order?.point);
-  const clock = order !== null && order.clock.length <= 8 ? `[${order.clock.join(', ')}]` : '';
+  const clock = order === null ? '' : clockText(order);
   // At a violation, the state matters more than the clock.
   if (selected !== undefined && !diagram.violations.some(({ x, row }) => x === selected.x && row === selected.row))
     room.add(clock, 'accent', around(selected.x, selected.row, clock), true);
@@ -93,6 +100,11 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   return [...clocks, ...room.shapes];
 }
 
+function clockText({ clock, lamport }: Order): string {
+  if (lamport !== undefined) return String(lamport);
+  return clock.length <= 8 ? `[${clock.join(', ')}]` : '';
+}
+
 function addSilenceLabels(room: LabelRoom, { silence }: Diagram, frame: Frame, top: number): void {
   if (silence === undefined || silence.toX <= Math.max(silence.fromX, frame.fromX)) return;
   const left = pixelOf(frame, silence.fromX) + 6;
@@ -121,16 +133,17 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
     const isShort = band.hue !== grayHue && width >= minShortBand && width < maxShortBand && band.toX < Math.min(frame.toX, endX);
     const value = band.text.split(' · ')[0];
     if (isShort && room.add(value, 'foreground', [[x + (width - textWidth(value)) / 2, y + labelOffset]], true)) continue;
-    if (width < 16 || band.text === '') continue;
+    if ((width < 16 && !band.isDown) || band.text === '') continue;
     const inside = (byRow.get(band.row) ?? []).map((dot) => pixelOf(frame, dot.x)).filter((at) => at > x && at < x + width);
     const edges = [x, ...inside, Math.min(x + width, frame.width)];
     const free = edges.find((from, at) => from < x + repeatDistance && edges[at + 1] - from >= textWidth(band.text) + 16);
-    // A label that passed the end of its band would stand under another state.
-    const isLast = band.toX >= Math.min(frame.toX, endX);
+    // A label that passed the end of its band would stand under another state. The reason of a crash has a color of its own.
+    const mayOverhang = band.isDown || band.toX >= Math.min(frame.toX, endX);
     const text =
-      [band.text, band.text.split(' · ')[0]].find((each) => isLast || textWidth(each) <= width + 8) ?? cutToWidth(band.text, width + 8);
+      [band.text, band.text.split(' · ')[0]].find((each) => mayOverhang || textWidth(each) <= width + 8) ??
+      cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
-    if (frame.hasClocks) places.push([x + 2, y - labelOffset]);
+    if (frame.clockLength) places.push([x + 2, y - labelOffset]);
     // Text is hard to read on hatching.
     if (free !== undefined) places.splice(band.isDown ? 1 : 0, 0, [free + 10, y]);
     [text, text.split(' · ')[0]].some((each) => room.add(each, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue));
@@ -158,10 +171,11 @@ function addNames(
   const lastAt = new Map<number, number>();
   const broadcasts = findBroadcasts(diagram, slice);
   const labeled = new Set<number>();
-  // A sender that was not traced has no dots. An unknown one has no row either, so the name stands at the receiver.
+  // A sender that was not traced has no dots. If it has no row either, or if the send is out of view, the name stands at the receiver.
   const tails = arrows.flatMap(({ send, name, fromRow, toRow, fromX, toX, values }) => {
-    if (send >= 0 || toX < frame.fromX) return [];
-    const place = fromRow < 0 ? { row: toRow, x: toX } : { row: fromRow, x: Math.max(fromX, frame.fromX) };
+    const entersView = send >= 0 && fromX < frame.fromX && toRow >= 0 && toX <= frame.toX;
+    if ((send >= 0 && !entersView) || toX < frame.fromX) return [];
+    const place = fromRow < 0 || entersView ? { row: toRow, x: toX } : { row: fromRow, x: Math.max(fromX, frame.fromX) };
     return { ...place, point: -1, name, values };
   });
   for (const { point, name, row, x, values } of [...dots, ...tails]

@@ -1,8 +1,8 @@
 // The vector clocks that the timeline shows. They are those of the Messages view, so that an event has one clock.
 
+import { withStateTriggers } from '../../analysis/causes/stateTriggers.ts';
 import { graphOf } from '../../analysis/nodes/graphOf.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
-import { eventCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -19,7 +19,7 @@ export interface ClockEntry {
 /** With more messages, arranging them would delay the hover card, or each update of a live run. */
 const maxMessages = { ended: 50_000, live: 2_000 };
 
-const arrangementOf = oncePerTrace((trace) => arrange(graphOf(trace), defaultDiagramOptions));
+const arrangementOf = oncePerTrace((trace) => arrange(withStateTriggers(trace, graphOf(trace)), defaultDiagramOptions));
 
 /** The clock of an event, or else that of the last counted event of its thread before it. Empty if there is none. O(points × rows). */
 export function clockAt(trace: Trace, event: EventIndex, message: MessageIndex = -1): readonly ClockEntry[] {
@@ -33,8 +33,6 @@ export function clockAt(trace: Trace, event: EventIndex, message: MessageIndex =
   // One write can hold several messages, each with a point of its own.
   let point = message < 0 ? -1 : (messages.send[messages.row.indexOf(message)] ?? -1);
   if (!isEvent(arrangement, point)) point = points.event.findIndex((each, at) => each === event && isEvent(arrangement, at));
-  // The end of a thread is counted once its parent sees it, which a parent at a breakpoint has yet to do.
-  if (point < 0 && trace.header.ended === null && trace.events.kind[event] === eventCode.exit) return [];
   if (point < 0) point = points.event.findLastIndex((_, at) => isEvent(arrangement, at) && isEarlier(at));
   const own = arrangement.rowOf[points.node[point]];
   const clock = clocksOf(arrangement, [point]).get(point)!;
