@@ -19,7 +19,8 @@ const files = {
     /* Or as
        explained. */
     send('VOTE', { type: 'append ack' }, Kind.Prepare, "eleição", 'a\\nPING', \`PRE-VOTE \${term}\`, '{\\"op\\":\\"kv.put\\"}');
-    reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711, word === 'elect');`,
+    reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711, word === 'elect');
+    const password: string = 'hunter', TOKEN = 'token', login = { 'apiKey': env.API_KEY ?? 'letmein' };`,
   'node_modules/library.js': "send('heartbeat');",
   'config.json': '{ "password": "configured" }',
 };
@@ -142,6 +143,7 @@ it('a message that is a text of the user has it as its name in any letter case, 
   expect([countRecorded('append ack'), countRecorded('Prepare'), countRecorded('elect 3', 'elect')]).toEqual([4, 4, 4]);
   const others = [countRecorded('swordfish'), countRecorded('prepare'), countRecorded('heartbeat'), countRecorded('send money', 'send')];
   expect(others).toEqual([0, 0, 0, 0]);
+  expect([countRecorded('hunter'), countRecorded('letmein'), countRecorded('token')]).toEqual([0, 0, 4]);
 });
 
 it('the field that the user has named needs no spelling', () => {

@@ -7,7 +7,7 @@ import { createObject } from '../../../base/intrinsics.ts';
 import { isDigit, isLetter } from './nameTexts.ts';
 
 const isInWord = (unit = ' '): boolean => isLetter(unit) || isDigit(unit);
-const isQuote = (unit = ' '): boolean => unit === "'" || unit === '"' || unit === '`';
+export const isQuote = (unit = ' '): boolean => unit === "'" || unit === '"' || unit === '`';
 
 /** Calls `add` with each constant that something is compared with, and with the last word of what is compared. O(source). */
 export function findComparedWords(source: string, add: (word: string) => void): void {
@@ -53,7 +53,7 @@ function constantAt(source: string, from: number): string {
   return isConstant ? source.slice(start, end) : '';
 }
 
-function wordBefore(source: string, until: number): string {
+export function wordBefore(source: string, until: number): string {
   const end = source[until - 1] === ' ' ? until - 1 : until;
   let start = end;
   while (isInWord(source[start - 1])) start--;

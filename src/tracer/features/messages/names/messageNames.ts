@@ -76,7 +76,7 @@ export class MessageNames {
     this.keywords = new KnownNames(spelling);
     this.events = new KnownNames(spelling);
     this.functions = new KnownNames(spelling);
-    const userSpells = (text: string): boolean => spelling.userSpells(text);
+    const userSpells = (text: string): boolean => spelling.userSpells(text) && !spelling.userKeepsSecret?.(text);
     this.#texts = new KnownNames({ spells: userSpells, userSpells });
     // The protocol spells this one.
     this.events.add('ack');

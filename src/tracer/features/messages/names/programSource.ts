@@ -13,6 +13,7 @@ import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
 import { findComparedWords } from './comparedWords.ts';
 import type { Spelling } from './nameTexts.ts';
+import { findSecretLiterals } from './secretLiterals.ts';
 import { SourceWords } from './sourceWords.ts';
 import { TextHashes } from './textHashes.ts';
 
@@ -42,6 +43,7 @@ class Modules {
   /** In the order of loading. */
   readonly all: Module[] = [];
   readonly compared = new TextHashes();
+  readonly secrets = new TextHashes();
   /** Whether one was too large. */
   isPartial = false;
   #indexedCount = 0;
@@ -69,6 +71,7 @@ class Modules {
       const module = this.all[this.#comparedCount]!;
       const source = this.#textOf(module) || (this.isPartial ? '' : (attempt(() => this.#read(module.name)) ?? ''));
       findComparedWords(source, (word) => this.compared.add(0, word, 0, word.length));
+      findSecretLiterals(source, (text) => this.secrets.add(0, text, 0, text.length));
     }
   }
 
@@ -172,6 +175,11 @@ export class ProgramSource implements Spelling {
   userCompares(word: string): boolean {
     if (!this.#own.hasAllCompared) this.#unobserved(() => this.#own.addCompared());
     return this.#own.compared.has(0, word, 0, word.length);
+  }
+
+  userKeepsSecret(text: string): boolean {
+    if (!this.#own.hasAllCompared) this.#unobserved(() => this.#own.addCompared());
+    return this.#own.secrets.has(0, text, 0, text.length);
   }
 
   #search(modules: Modules, text: string): boolean {
