@@ -42,6 +42,8 @@ export interface OpenCount {
 /** What has ended so far. */
 export interface Tally {
   readonly tests: number;
+  /** Absent if none of the tests has failed. */
+  readonly failedTests?: number;
   /** Only the kinds that the run has. */
   readonly served: readonly ServedCount[];
   /** Those that have not ended; absent if there are none. */

@@ -77,7 +77,7 @@ export function createTimelineSource(
   const layout = (): RowLayout => (shown?.numbering === current().origin.numbering ? shown.layout : showRows(defaultRowOptions));
   const checked = (selection: Selection): Selection => checkSelection(current().index.trace, selection);
   const matches = () =>
-    shown?.layout.options.filter && !shown.layout.own
+    shown?.layout.options.filter && shown.layout.options.subject === undefined
       ? current().search(shown.layout.options.filter).highlights(current().index, shown.layout)
       : undefined;
   const scope = (area: Area | null) =>

@@ -21,14 +21,12 @@ export interface SavedView extends ViewSnapshot, Pick<Overview, 'numbering'> {
   readonly messages?: StoredMessages;
 }
 
-/** Whether the panel of details is open, in each of the two layouts of a view. */
-export type OpenDetails = Readonly<Record<'wideAndLow' | 'other', boolean>>;
-
 /** What the user has arranged. The view of the next run takes it over. It is never stored, so it has no version. */
 export interface Arrangement {
   /** The CSS variables that the splitters have set. */
   readonly sizes: string;
-  readonly openDetails: OpenDetails;
+  /** Null unless the panel of details has been opened or closed. */
+  readonly openDetails: boolean | null;
   /** Whether the run had recorded values. */
   readonly hasValues: boolean;
   /** For another run of the same command; null unless the user has switched the view. */

@@ -141,8 +141,13 @@ export function withBindings(bindings: KeyBindings): readonly Command[] {
 
 /** The title of a command with its first key: `Legend (L)`. */
 export function tooltipOf(wanted: CommandId, among: readonly Command[] = commands): string {
-  const { title, keys } = among.find(({ id }) => id === wanted)!;
-  return keys.length === 0 ? t(title) : `${t(title)} (${keyLabel(keys[0])})`;
+  return withKey(t(among.find(({ id }) => id === wanted)!.title), wanted, among);
+}
+
+/** Adds the first key of a command to a text. */
+export function withKey(text: string, wanted: CommandId, among: readonly Command[]): string {
+  const key = among.find(({ id }) => id === wanted)?.keys[0];
+  return key === undefined ? text : `${text} (${keyLabel(key)})`;
 }
 
 const keyNames: Readonly<Record<string, string>> = {

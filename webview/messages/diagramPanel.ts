@@ -22,8 +22,7 @@ import { withWholeOptions } from './wholeOptions.ts';
 
 type LoadedDiagram = NonNullable<DiagramState['diagram']>;
 
-export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions, overview: Overview): readonly Child[] {
-  const { diagram, focus } = control.store.get();
+export function diagramPage({ diagram, focus }: DiagramState, control: DiagramControl, story: RunStory | null, actions: StoryActions, overview: Overview): readonly Child[] {
   if (diagram === null) return [];
   if (diagram.isPartial) return [pageHeading('…', t('Loading the rest of the trace…'))];
   const notes = [

@@ -2,19 +2,20 @@
 
 import type { DiagramFocus } from '../../src/protocol/diagramFocus.ts';
 import { formatCount } from '../../src/text/format.ts';
-import { t, translatable } from '../../src/text/translate.ts';
+import { t } from '../../src/text/translate.ts';
 import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
 import { type Child, element } from '../dom/element.ts';
 import { createTabs } from '../dom/tabs.ts';
-import { type CommandId, keyLabel } from '../input/commands.ts';
+import { type CommandId, tooltipOf } from '../input/commands.ts';
 import { createDetailsBar, type DetailsBar } from '../panels/detailsBar.ts';
+import { createAxisChoice } from '../panels/header/axisChoice.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { DiagramCanvas } from './diagramCanvas.ts';
 import { createDiagramTools } from './diagramCommands.ts';
-import { DiagramControl } from './diagramControl.ts';
+import { DiagramControl, type DiagramState } from './diagramControl.ts';
 import { countShownMessages, diagramPage, nameSection } from './diagramPanel.ts';
 import { exportButtons } from './exportButtons.ts';
 import { fieldSection } from './fieldSection.ts';
@@ -38,15 +39,6 @@ export interface MessagesView {
   stopPlaying(): void;
 }
 
-const hints: readonly (readonly [keys: string, action: string])[] = [
-  ['ArrowLeft ArrowRight', translatable('step')],
-  ['[ ]', translatable('follow causes')],
-  ['w s', translatable('zoom')],
-  ['Enter', translatable('line')],
-  ['t', translatable('lanes')],
-  ['l', translatable('legend')],
-];
-
 export function createMessagesView(parts: ViewParts, theme: CurrentTheme): MessagesView {
   const { context } = parts;
   const canvas = new DiagramCanvas(theme);
@@ -58,8 +50,9 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const tools = createDiagramTools(parts, control, canvas, details.toggle);
   // The faults and the steps of a simulation are chosen in the details.
   if (parts.trace.overview.isSimulated) details.open();
-  const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
-  const footer = element('div', { class: 'footer' }, element('ul', {}, ...keys));
+  const axis = createAxisChoice(tooltipOf('axis', parts.panels.commands), () => tools.actions.axis?.());
+  tools.bar.prepend(axis.element);
+  tools.bar.append(createMoreButtons(control));
   const offer = element('div', { class: 'node-offer' });
   const warnings = element('div', { class: 'diagram-warnings', role: 'note' });
   const stage = element(
@@ -69,15 +62,14 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     warnings,
     offer,
     createRunStrip(control, parts.trace),
-    createMoreButtons(control),
     canvas.element,
-    footer,
   );
   const root = element('section', { class: 'workspace messages', 'aria-label': t('Messages') }, stage, details.element, panel);
   const paintNow = (): void => canvas.paint(withPendingArrows(control.store.get(), simulation?.steps.get().state?.pending ?? []));
   const paint = (): void => context.frames.request(paintNow);
   control.store.subscribe((now, before) => {
     paint();
+    axis.show(now.options.axis);
     warnings.textContent = now.diagram?.warnings.join(' ') ?? '';
     if (!offer.hasChildNodes() && !warnings.hasChildNodes() && lacksNodes(now.diagram, parts.trace.overview))
       offer.append(...nodeOffer(editor));
@@ -120,38 +112,48 @@ interface Panel {
   showPages(): void;
 }
 
-/** The tab Events has the selected event or else the story of the run, and the tab Messages has the names and values. */
+type TabName = 'story' | 'event' | 'names';
+
+/** The tab Findings has the story of the run, Selection the selected event, and Messages the names and values. */
 function createPanel({ context, trace }: ViewParts, control: DiagramControl): Panel {
   const { editor, simulation } = context.host;
   const actions = createStoryActions(context);
-  const [events, names] = [element('div', { class: 'page' }), element('div', { class: 'page', hidden: true })];
-  const turnTo = (tab: 'events' | 'names'): void => {
+  const [story, event, names] = [false, true, true].map((hidden) => element('div', { class: 'page', hidden }));
+  const turnTo = (tab: TabName): void => {
     tabs.select(tab);
-    events.hidden = tab !== 'events';
-    names.hidden = tab !== 'names';
+    for (const [name, page] of Object.entries({ story, event, names })) page.hidden = name !== tab;
+    showPages();
   };
-  const tabs = createTabs({ events: [t('Events'), events], names: [t('Messages'), names] }, turnTo);
-  control.store.subscribe(({ focus }, before) => focus !== null && focus.timeNs !== before.focus?.timeNs && turnTo('events'));
-  const eventPage = (): readonly Child[] => {
-    const page = diagramPage(control, context.store.get().story, actions, trace.overview);
-    return withSimulation(withSilence(page, control.store.get(), actions), control, simulation);
+  const tabs = createTabs({ story: [t('Findings'), story], event: [t('Selection'), event], names: [t('Messages'), names] }, turnTo);
+  tabs.setDisabled('event', true);
+  control.store.subscribe(({ focus }, before) => {
+    tabs.setDisabled('event', focus === null);
+    if (focus !== null && focus.timeNs !== before.focus?.timeNs) turnTo('event');
+    if (focus === null && !event.hidden) turnTo('story');
+  });
+  const pageOf = (state: DiagramState): readonly Child[] => {
+    const page = diagramPage(state, control, context.store.get().story, actions, trace.overview);
+    return withSimulation(withSilence(page, state, actions), state, control, simulation);
   };
   const fields = (): Child => fieldSection(trace.overview.fields, editor, trace.overview.unmatchedOptions);
-  const panel = element('div', { class: 'panel' }, tabs.element, events, names);
-  const details = createDetailsBar(panel);
+  const panel = element('div', { class: 'panel', tabindex: 0, role: 'group', 'aria-label': t('Details') }, story, event, names);
+  const details = createDetailsBar(panel, tabs.element);
   const showEvents = (): void => {
-    updatePage(events, ...eventPage());
-    const { focus } = control.store.get();
-    const summary = focus === null ? events.querySelector('.headline')?.textContent : focusText(focus);
+    const state = control.store.get();
+    // Both pages have the controls of a simulation, so only one of them exists at a time.
+    const [filled, emptied] = event.hidden ? [story, event] : [event, story];
+    const hadFocus = emptied.matches(':focus-within');
+    emptied.replaceChildren();
+    updatePage(filled, ...pageOf(event.hidden ? { ...state, focus: null } : state));
+    if (hadFocus) panel.focus({ preventScroll: true });
+    const summary = state.focus === null ? story.querySelector('.headline')?.textContent : focusText(state.focus);
     details.showSummary([element('span', {}, summary ?? '')]);
   };
-  return {
-    panel,
-    details,
-    showPages() {
-      tabs.setCount('names', formatCount(countShownMessages(control.store.get().diagram?.names ?? [])));
-      afterPress(events, showEvents);
-      afterPress(names, () => updatePage(names, nameSection(control), fields()));
-    },
-  };
+  function showPages(): void {
+    tabs.setCount('story', formatCount(context.store.get().story?.findingCount ?? 0));
+    tabs.setCount('names', formatCount(countShownMessages(control.store.get().diagram?.names ?? [])));
+    afterPress(panel, showEvents);
+    afterPress(names, () => updatePage(names, nameSection(control), fields()));
+  }
+  return { panel, details, showPages };
 }

@@ -7,7 +7,7 @@ import type { DiagramControl } from './diagramControl.ts';
 
 export function createMoreButtons(control: DiagramControl): HTMLElement {
   const earlier = button({ class: 'link', hidden: true }, () => control.pan(-0.8), `◂ ${t('Earlier events')}`);
-  const later = button({ class: 'link later', hidden: true }, () => control.pan(0.8), `${t('Later events')} ▸`);
+  const later = button({ class: 'link', hidden: true }, () => control.pan(0.8), `${t('Later events')} ▸`);
   control.store.subscribe(({ diagram, range }) => {
     if (diagram === null) return;
     const { hasEarlier, hasLater } = findMore(diagram, range);

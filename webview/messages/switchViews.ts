@@ -106,21 +106,14 @@ export class ViewSwitch {
     this.#isShown = isShown;
     if (this.#view === undefined) {
       this.#view = createMessagesView(this.#parts, theme);
-      this.#view.control.store.subscribe(() => {
-        this.#showSwitches();
-        this.#onChange();
-      });
+      this.#view.control.store.subscribe(this.#onChange);
     }
     frame.cover(isShown ? this.#view.element : null);
     panels.toolbar.showMessagesShown(isShown);
-    this.#showSwitches();
+    panels.viewChoice.showMessagesShown(isShown);
     if (isShown) this.#refresh();
     else this.#view.stopPlaying();
     this.#onChange();
-  }
-
-  #showSwitches(): void {
-    this.#parts.panels.switches.showMessages(this.shown?.control.store.get().options.axis ?? null);
   }
 
   #refresh(): void {

@@ -1,12 +1,13 @@
-// Opens and closes a panel of details. In a wide and low view, the panel starts closed, and a bar has its summary in one line.
+// The bar with the tabs of a panel of details. While the panel is closed, the bar has its summary in one line.
 
 import { t } from '../../src/text/translate.ts';
 import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
-import { button, type Child, element } from '../dom/element.ts';
-import { icon } from '../dom/icons.ts';
-import { followWideAndLow, isWideAndLow } from '../dom/wideAndLow.ts';
-import type { OpenDetails } from '../host/savedView.ts';
+import { type Child, element } from '../dom/element.ts';
+import { iconButton } from '../dom/icons.ts';
+
+/** Only a view of this height has room for details that nobody has asked for. */
+const tallQuery = '(height >= 800px)';
 
 export interface DetailsBar {
   /** Belongs right before the panel. */
@@ -15,42 +16,45 @@ export interface DetailsBar {
   open(): void;
   close(): void;
   toggle(): void;
-  /** Calls `listener` whenever the panel is open after a change, also of the layout. */
+  /** Calls `listener` whenever the panel is open after a change. */
   onOpen(listener: () => void): void;
-  capture(): OpenDetails;
-  restore(state: OpenDetails): void;
+  /** Whether the panel is open; null while the height of the view decides that. */
+  capture(): boolean | null;
+  restore(isOpen: boolean | null): void;
 }
 
-export function createDetailsBar(panel: HTMLElement): DetailsBar {
-  let state: OpenDetails = { wideAndLow: false, other: true };
+/** A click on one of the `tabs` opens the panel. `controls` are shown while it is open. */
+export function createDetailsBar(panel: HTMLElement, tabs: HTMLElement, ...controls: readonly HTMLElement[]): DetailsBar {
+  let chosen: boolean | null = null;
   let onOpen = (): void => undefined;
-  const layout = (): keyof OpenDetails => (isWideAndLow() ? 'wideAndLow' : 'other');
-  const setOpen = (isOpen: boolean): void => restore({ ...state, [layout()]: isOpen });
-  const toggle = (): void => setOpen(!state[layout()]);
+  const tall = matchMedia(tallQuery);
   const summary = element('p', { class: 'details-summary' });
-  const opener = button({ class: 'details-opener' }, toggle, t('Details'), icon('collapse'));
+  const closer = iconButton('close', t('Close the details'), () => restore(false));
+  const tools = element('div', { class: 'details-tools' }, ...controls, closer);
 
-  function restore(newest: OpenDetails): void {
-    state = newest;
-    const isOpen = state[layout()];
-    const losesFocus = !isOpen && panel.matches(':focus-within');
-    panel.hidden = !isOpen;
-    opener.ariaExpanded = String(isOpen);
-    if (losesFocus) opener.focus();
+  function restore(newest: boolean | null): void {
+    chosen = newest;
+    const isOpen = chosen ?? tall.matches;
+    const losesFocus = !isOpen && (panel.matches(':focus-within') || tools.matches(':focus-within'));
+    panel.hidden = tools.hidden = !isOpen;
+    summary.hidden = isOpen;
+    if (losesFocus) tabs.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
     if (isOpen) onOpen();
   }
-  restore(state);
-  followWideAndLow(() => restore(state));
+  restore(null);
+  tall.addEventListener('change', () => restore(chosen));
+  // Before the tab turns its page, which has to be visible to be scrolled.
+  for (const tab of tabs.children) tab.addEventListener('click', () => restore(true), { capture: true });
   return {
-    element: element('div', { class: 'details-bar', role: 'region', 'aria-label': t('Summary') }, summary, opener),
+    element: element('div', { class: 'details-bar', role: 'region', 'aria-label': t('Summary') }, tabs, summary, tools),
     showSummary: (parts) => afterPress(summary, () => updatePage(summary, ...parts)),
-    open: () => setOpen(true),
-    close: () => setOpen(false),
+    open: () => restore(true),
+    close: () => restore(false),
     onOpen(listener) {
       onOpen = listener;
     },
-    toggle,
-    capture: () => state,
+    toggle: () => restore(panel.hidden === true),
+    capture: () => chosen,
     restore,
   };
 }

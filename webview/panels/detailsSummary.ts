@@ -9,7 +9,7 @@ import { currentStepOf } from '../state/currentStep.ts';
 import { currentStory } from '../state/currentStory.ts';
 import { pictureOf, selectedStopOf, shownAnswer, type ViewState } from '../state/viewState.ts';
 import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
-import { hasVerdictLine, isHeadlineVerdict } from './run/findingLines.ts';
+import { hasVerdictLine, isHeadlineVerdict } from './run/findingLine.ts';
 import { stepText } from './selection/stepSection.ts';
 
 export function detailsSummary(state: ViewState, links: LinkActions, showOutput: () => void): Child[] {

@@ -1,10 +1,9 @@
-// The panel beside or below the timeline, with the tabs Findings, Time and Selection. The last shows an item, an area or an answer.
+// The panel below the timeline, with the tabs Findings, Time and Selection. The last shows an item, an area or an answer.
 
 import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { createTabs } from '../dom/tabs.ts';
-import { isWideAndLow } from '../dom/wideAndLow.ts';
 import type { ViewState } from '../state/viewState.ts';
 import { shownAnswer } from '../state/viewState.ts';
 import { createDetailsBar, type DetailsBar } from './detailsBar.ts';
@@ -21,8 +20,6 @@ export interface SidePanel {
   /** Scrolls, and can have the focus. */
   readonly element: HTMLElement;
   readonly bar: DetailsBar;
-  /** Opens the panel on the tab Findings, and moves the focus into it. */
-  showFindings(): void;
   /** Containers for a `pageHeading` and `section`s, which flow in columns in a wide panel. Their siblings are on the same page. */
   readonly pages: Readonly<Record<PageName, HTMLElement>>;
   /** Containers for the section "Computed", which loads its own data. Each page places its own among its sections. */
@@ -74,7 +71,7 @@ export function createSidePanel({ store, selecting, asking, links }: ViewContext
   const label = document.createTextNode('');
   const goBack = (): void => (shownAnswer(store.get()) === null ? selecting.clear() : asking.back());
   const back = button({ class: 'link back', hidden: true }, goBack, element('span', { 'aria-hidden': 'true' }, '‹ '), label);
-  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, tabs.element, back, ...frames);
+  const panel = element('aside', { class: 'panel', tabindex: 0, 'aria-label': t('Details') }, ...frames);
   let shown: PageName = 'run';
   /** Where the user left the pages of the run. */
   let left: { readonly name: RunPageName; readonly scrollTop: number; readonly focused: HTMLElement | null } | undefined;
@@ -88,23 +85,20 @@ export function createSidePanel({ store, selecting, asking, links }: ViewContext
     if (name !== null || !isOfRun(shown)) turnTo(name ?? left?.name ?? 'run');
     tabs.setDisabled('selection', name === null);
   });
-  const bar = createDetailsBar(panel);
-  const showFindings = (): void => {
+  const bar = createDetailsBar(panel, tabs.element, back);
+  const values = { run: element('div'), selection: element('div') };
+  const showOutput = (): void => {
     bar.open();
     turnTo('run');
     panel.focus({ preventScroll: true });
-  };
-  const values = { run: element('div'), selection: element('div') };
-  const showOutput = (): void => {
-    showFindings();
     values.run.scrollIntoView({ block: 'nearest' });
   };
   store.subscribe((now, before) => {
     if (summarized.some((key) => now[key] !== before[key])) bar.showSummary(detailsSummary(now, links, showOutput));
-    if (isWideAndLow() && hasAskedForDetails(now, before)) bar.open();
+    if (hasAskedForDetails(now, before)) bar.open();
   });
   function turnTo(name: PageName): void {
-    const focused = panel.querySelector<HTMLElement>(':focus');
+    const focused = back.matches(':focus') ? back : panel.querySelector<HTMLElement>(':focus');
     if (isOfRun(shown)) left = { name: shown, scrollTop: panel.scrollTop, focused };
     shown = name;
     tabs.select(isOfRun(name) ? name : 'selection');
@@ -119,7 +113,6 @@ export function createSidePanel({ store, selecting, asking, links }: ViewContext
   return {
     element: panel,
     bar,
-    showFindings,
     pages,
     values,
     computed: { run: element('div'), area: element('div'), selection: element('div') },

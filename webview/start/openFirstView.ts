@@ -74,8 +74,7 @@ function showChosenRows({ store, rowControl, onError }: ViewContext, chosen: Vie
   if (chosen === 'overview') rowControl.setSwimLanes({ swimLanes: undefined }).catch(onError);
   if (chosen !== 'lanes') return;
   const keepLanes = (state: ViewState): void => {
-    const { swimLanes, filter } = state.rowOptions;
-    const hasLostLanes = viewOfRows(state) === 'overview' && swimLanes === 'ifSmall' && filter === '';
+    const hasLostLanes = viewOfRows(state) === 'overview' && state.rowOptions.swimLanes === 'ifSmall';
     if (hasLostLanes && state.selection === null) rowControl.setSwimLanes({ swimLanes: 'always' }).catch(onError);
   };
   store.subscribe((now, before) => now.rows !== before.rows && keepLanes(now));

@@ -1,13 +1,14 @@
 // Starts the view of a trace: creates its parts and connects them.
 
+import { runDuration } from '../../src/model/trace/excerpt.ts';
 import type { FirstAnswers } from '../../src/protocol/firstAnswers.ts';
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { watchPresses } from '../dom/afterPress.ts';
 import { hostCommandsOf, type ViewHost } from '../host/host.ts';
 import { captureView } from '../host/savedView.ts';
-import { createFooter } from '../panels/footer.ts';
 import { createOutline } from '../panels/selection/outline.ts';
 import { createSerialQueue } from '../state/serialQueue.ts';
+import { pictureOf, type ViewState } from '../state/viewState.ts';
 import { followTheme } from '../theme/currentTheme.ts';
 import { showValues } from '../values/showValues.ts';
 import { createContextMenu } from '../view/contextMenu.ts';
@@ -99,6 +100,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     saveView(parts, tools());
     if (now.window !== before.window || now.rows !== before.rows) timings.moved();
     if (now.window !== before.window) loadVisibleExcerpt();
+    frame.element.classList.toggle('zoomed', isZoomed(now, trace));
     if (now.rowOptions !== before.rowOptions) frame.element.classList.toggle('own-lanes', now.rowOptions.subject !== undefined);
     if (now.swimLanes !== before.swimLanes) frame.element.classList.toggle('swim-lanes', now.swimLanes !== null);
     if (now.swimLanes !== before.swimLanes) frame.element.classList.toggle('activity-lanes', now.swimLanes?.activities !== undefined);
@@ -120,7 +122,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     outline: createOutline(context, panels.runCommand),
     detailsBar: panels.side.bar.element,
     panel: panels.side.element,
-    footer: createFooter(panels.commands, panels.status.notice),
+    notice: panels.status.notice,
     floating: [
       context.announcer.region,
       context.announcer.toast,
@@ -135,6 +137,13 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   showValues(parts);
   const loadVisibleExcerpt = createExcerptLoader(parts);
   return parts;
+}
+
+/** Whether some of the program's work is out of view on the time axis. The minimap then shows where the view is. */
+function isZoomed(state: ViewState, { overview, minimap }: CurrentTrace): boolean {
+  if (pictureOf(state) !== undefined || state.rowOptions.subject !== undefined) return false;
+  const { fromNs, toNs } = state.window;
+  return overview.excerpt !== null || fromNs > minimap.workStartNs || toNs < runDuration(overview);
 }
 
 /** Shows in the header whether the view follows a live trace and receives updates. */

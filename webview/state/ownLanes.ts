@@ -15,7 +15,7 @@ import type { Store, ViewState } from './viewState.ts';
 export interface OwnLanes {
   /** Selects a request, test, outgoing call or command, shows its waterfall and zooms to it. */
   show(span: SpanIndex): Promise<void>;
-  /** As {@link show} for an item that has a waterfall. Any other item is selected and revealed. */
+  /** As {@link show} for an item that has a waterfall. Any other item is selected and revealed in the current view. */
   open(selection: Selection): Promise<void>;
   /**
    * Shows the calls around a paused one, unless it has a swim-lane already, or the user has left them since the last Continue.
@@ -60,7 +60,7 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
     show,
     async open(selection) {
       const activity = selection.kind === 'span' ? await source.activityOf(selection) : null;
-      await (activity === null ? selecting.select(selection, { reveal: 'zoom' }) : show(activity.span));
+      await (activity === null ? selecting.select(selection, { reveal: 'zoom', keepsView: true }) : show(activity.span));
     },
     async showStop(task, { followsStep, isOfActivity }) {
       hasLeftStop &&= followsStep;

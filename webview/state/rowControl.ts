@@ -21,7 +21,7 @@ export interface RowControl {
   /** Shows the own lanes of an item, from their top. Null shows all rows again, as far down as they were. */
   setSubject(subject: RowSubject | null): Promise<void>;
   /** Also leaves the own lanes of an item. */
-  setSwimLanes(change: Partial<Pick<RowOptions, 'swimLanes' | 'swimLaneArea' | 'showsClocks' | 'filter'>>): Promise<void>;
+  setSwimLanes(change: Partial<Pick<RowOptions, 'swimLanes' | 'swimLaneArea' | 'showsClocks'>>): Promise<void>;
   setAxis(change: Partial<Pick<RowOptions, 'axis' | 'showsRepetitions'>>): Promise<void>;
   /** Undefined when the debug session has ended. */
   setDebugged(history: RowOptions['debugged']): Promise<void>;
@@ -67,8 +67,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     expandCalls: async (row, prepare) => (row.item === undefined ? apply(expandCalls(options(), row), prepare) : undefined),
     toggleIdle: () => apply({ ...options(), hideIdle: !options().hideIdle }),
     setViewHeight: (viewHeight) => apply({ ...options(), viewHeight }),
-    // The matches of a new filter are in all rows.
-    setFilter: (change, prepare) => apply({ ...(change.filter ? withSubject(options(), null) : options()), ...change }, prepare),
+    setFilter: (change, prepare) => apply({ ...options(), ...change }, prepare),
     setSubject: (subject) => apply(withSubject(options(), subject)),
     setSwimLanes: (change) => apply({ ...withSubject(options(), null), ...change }),
     setAxis: (change) => apply({ ...options(), ...change }),

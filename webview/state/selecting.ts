@@ -1,5 +1,6 @@
 // Selects timeline items: fetches their details and position, expands lanes that hide them, and scrolls to them.
 
+import type { Row } from '../../src/layout/geometry.ts';
 import { revealInterval, type TimeWindow, zoomToInterval } from '../../src/layout/timeWindow.ts';
 import type { Selection, TimelinePosition, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { type Direction, type Move, nextMove, noTrail, stripOf } from './causeTrail.ts';
@@ -20,6 +21,8 @@ interface SelectOptions {
   readonly part?: TimeWindow | undefined;
   /** A step along causes. It is revealed on the strips of the threads, and not in the row of its task. */
   readonly move?: Move;
+  /** Whether the lanes stay even if only the overview has a row for the item. */
+  readonly keepsView?: boolean;
   /** Replaces {@link ViewState.reference}. */
   readonly reference?: Selection | null;
 }
@@ -45,13 +48,25 @@ export function createSelectControl(
     if (next !== window) goTo(next);
     if (position.row >= 0) navigation.scrollToRow(position.row);
   };
-  const expandAndLocate = async (selection: Selection): Promise<TimelinePosition> => {
+  /** For an item that the lanes don't draw: unfolds its request or test, and resolves to the row of that, or to −1. */
+  const unfoldOwner = async (selection: Selection): Promise<number> => {
+    const activity = store.get().swimLanes?.activities ? await source.activityOf(selection) : null;
+    if (activity === null) return -1;
+    const owner = { kind: 'span', index: activity.span } as const;
+    const { row, lanes } = await source.locate(owner);
+    const shown: Row | undefined = store.get().rows[row];
+    const folded = shown?.collapsible && shown.collapsed ? [shown.key] : lanes;
+    if (folded.length > 0 && store.get().selection === selection) await rowControl.expand(folded);
+    return (await source.locate(owner)).row;
+  };
+  const expandAndLocate = async (selection: Selection, keepsView = false): Promise<TimelinePosition> => {
     const position = await source.locate(selection);
     // A later selection may be about to expand the same lanes, and toggling them twice would collapse them.
     if (position.row >= 0 || store.get().selection !== selection) return position;
-    if (store.get().rowOptions.subject) return rowControl.setSubject(null).then(() => expandAndLocate(selection));
+    if (store.get().rowOptions.subject) return rowControl.setSubject(null).then(() => expandAndLocate(selection, keepsView));
     if (store.get().swimLanes?.activities && position.lanes.length > 0)
       return rowControl.expand(position.lanes).then(() => source.locate(selection));
+    if (store.get().swimLanes && keepsView) return { ...position, row: await unfoldOwner(selection) };
     if (store.get().swimLanes)
       return rowControl.setSwimLanes({ swimLanes: undefined, swimLaneArea: undefined }).then(() => expandAndLocate(selection));
     if (store.get().rowOptions.hideIdle) return rowControl.toggleIdle().then(() => expandAndLocate(selection));
@@ -62,7 +77,7 @@ export function createSelectControl(
   };
   const select = async (
     selection: Selection,
-    { reveal, row, part, move, reference = store.get().reference }: SelectOptions,
+    { reveal, row, part, move, keepsView, reference = store.get().reference }: SelectOptions,
   ): Promise<void> => {
     const goTo = isSameItem(selection, store.get().selection) ? navigation.goTo : navigation.goToSelection;
     store.update({ selection, position: null });
@@ -70,7 +85,7 @@ export function createSelectControl(
       source.detail(selection),
       source.causes(selection),
       reference && source.order(reference, selection),
-      reveal !== 'no' && row === undefined && move === undefined ? expandAndLocate(selection) : source.locate(selection),
+      reveal !== 'no' && row === undefined && move === undefined ? expandAndLocate(selection, keepsView) : source.locate(selection),
     ]);
     // Something else was selected in the meantime.
     if (store.get().selection !== selection) return;

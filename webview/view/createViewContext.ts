@@ -1,6 +1,6 @@
 // Creates the state and the controls that all parts of a view share.
 
-import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
+import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Scale } from '../draw/scale.ts';
 import type { ViewHost } from '../host/host.ts';
@@ -38,6 +38,12 @@ export function createViewContext(
   const rowControl = queueRowControl(immediateRowControl, () => live.updates);
   const enqueue = <Result>(work: () => Promise<Result>): Promise<Result> => live.updates?.enqueue(work) ?? work();
   const storedStory = createStoredStory(store, source);
+  const ownLanes = createOwnLanes({ store, source, navigation, rowControl, selecting });
+  /** A link to a request, a job or a test leads to all of its work, and thus to the whole of a flow. */
+  const followLink = async (selection: Selection): Promise<void> => {
+    const activity = selection.kind === 'span' ? await source.activityOf(selection) : null;
+    await (activity?.span === selection.index ? ownLanes.show(activity.span) : selecting.select(selection, { reveal: 'zoom' }));
+  };
   return {
     source,
     host,
@@ -56,13 +62,13 @@ export function createViewContext(
       announcer,
       onError,
     }),
-    ownLanes: createOwnLanes({ store, source, navigation, rowControl, selecting }),
+    ownLanes,
     showTargets: createShowTargets(source, immediateSelecting, enqueue, (visitedFinding) => store.update({ visitedFinding })),
     loadStory: createStoryLoader(store, source, onError),
     storedStory,
     announcer,
     links: {
-      select: (selection) => storedStory.withRows(() => void selecting.select(selection, { reveal: 'zoom' }).catch(onError)),
+      select: (selection) => storedStory.withRows(() => void followLink(selection).catch(onError)),
       reveal: (location) => void host.revealSource(location).then((message) => message !== null && announcer.showToast(message), onError),
     },
     copy: (text) => void host.copy(text).then(() => announcer.showToast(t('Copied')), onError),

@@ -19,7 +19,8 @@ interface FrameParts {
   readonly table: HTMLElement;
   readonly detailsBar: HTMLElement;
   readonly panel: HTMLElement;
-  readonly footer: HTMLElement;
+  /** Says what the trace lacks. */
+  readonly notice: HTMLElement;
   /** Elements outside the top-to-bottom layout, such as dialogs and live regions. */
   readonly floating: readonly HTMLElement[];
 }
@@ -35,27 +36,25 @@ export interface PageFrame {
 /** Until {@link PageFrame.show} is called, the view is inert and shows that the trace is being opened. */
 export function createFrame(parts: FrameParts): PageFrame {
   const view = element('div', { class: 'view', 'aria-busy': 'true' });
-  const { caption } = parts;
-  const lanes = element('div', { class: 'lanes-frame' }, parts.lanes, parts.outline, columnSplitter(view, caption));
+  const lanes = element('div', { class: 'lanes-frame' }, parts.lanes, parts.outline, columnSplitter(view, parts.corner));
   const placeholderFor = (overview: Overview, live: boolean): HTMLElement | null =>
     overview.counts.tasks > 0 ? null : live ? waitingState() : emptyState(overview);
   const progress = progressState();
   progress.show(t('Loading lanes and events'), null);
   let placeholder: HTMLElement | null = progress.element;
-  const overviewRow = element('div', { class: 'overview' }, caption, element('span', { class: 'extent' }, t('Whole run')), parts.minimap);
+  const overviewRow = element('div', { class: 'overview' }, parts.caption, element('span', { class: 'extent' }, t('Whole run')), parts.minimap);
   const axisRow = element('div', { class: 'axis-row' }, parts.corner, parts.axis);
   const stage = element(
     'main',
     { class: 'stage' },
-    overviewRow,
     axisRow,
     lanes,
+    overviewRow,
     tableSplitter(view, parts.table),
     parts.table,
-    parts.footer,
   );
-  const workspace = element('div', { class: 'workspace' }, stage, ...panelSplitters(view, parts.panel), parts.detailsBar, parts.panel);
-  view.append(parts.toolbar, parts.findingLines, workspace, ...parts.floating);
+  const workspace = element('div', { class: 'workspace' }, stage, panelSplitter(view, parts.panel), parts.detailsBar, parts.panel);
+  view.append(parts.toolbar, parts.findingLines, workspace, element('footer', {}, parts.notice), ...parts.floating);
   // Everything but the progress message, which screen readers have to reach.
   const inertParts = [view, workspace, stage, lanes]
     .flatMap((parent) => [...parent.children] as HTMLElement[])
@@ -81,13 +80,13 @@ export function createFrame(parts: FrameParts): PageFrame {
   };
 }
 
-function columnSplitter(view: HTMLElement, caption: HTMLElement): HTMLElement {
+function columnSplitter(view: HTMLElement, corner: HTMLElement): HTMLElement {
   return createSplitter({
     label: t('Label column width'),
     axis: 'column',
     minSize: 60,
     maxSize: () => view.clientWidth * 0.6,
-    resized: caption,
+    resized: corner,
     sign: 1,
     resize: (pixels) => view.style.setProperty('--label-width', `${pixels}px`),
   });
@@ -105,28 +104,16 @@ function tableSplitter(view: HTMLElement, table: HTMLElement): HTMLElement {
   });
 }
 
-/** CSS shows the one that fits the position of the panel. */
-function panelSplitters(view: HTMLElement, panel: HTMLElement): HTMLElement[] {
-  return [
-    createSplitter({
-      label: t('Panel width'),
-      axis: 'column',
-      minSize: 200,
-      maxSize: () => view.clientWidth * 0.6,
-      resized: panel,
-      sign: -1,
-      resize: (pixels) => view.style.setProperty('--panel-width', `${pixels}px`),
-    }),
-    createSplitter({
-      label: t('Panel height'),
-      axis: 'row',
-      minSize: 60,
-      maxSize: () => view.clientHeight * 0.7,
-      resized: panel,
-      sign: -1,
-      resize: (pixels) => view.style.setProperty('--panel-height', `${pixels}px`),
-    }),
-  ];
+function panelSplitter(view: HTMLElement, panel: HTMLElement): HTMLElement {
+  return createSplitter({
+    label: t('Panel height'),
+    axis: 'row',
+    minSize: 60,
+    maxSize: () => view.clientHeight * 0.7,
+    resized: panel,
+    sign: -1,
+    resize: (pixels) => view.style.setProperty('--panel-height', `${pixels}px`),
+  });
 }
 
 interface SplitterSettings {

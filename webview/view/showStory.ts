@@ -1,4 +1,4 @@
-// Keeps the pages and the lines of the run up to date, and shows a finding above the details while its evidence is selected.
+// Keeps the pages and the line of the run up to date, and shows a finding above the details while its evidence is selected.
 
 import { formatCount } from '../../src/text/format.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
@@ -6,9 +6,8 @@ import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { keyHint } from '../dom/sections.ts';
-import { followWideAndLow, isWideAndLow } from '../dom/wideAndLow.ts';
 import { keyLabel } from '../input/commands.ts';
-import { findingLines, type LineActions } from '../panels/run/findingLines.ts';
+import { findingLine, type LineActions } from '../panels/run/findingLine.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
 import { meanwhileOfFinding } from '../panels/run/meanwhileSection.ts';
 import { findingsPage, timePage } from '../panels/run/runPage.ts';
@@ -19,21 +18,19 @@ import { currentStory } from '../state/currentStory.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
-/** Returns the lines that a wide and low view has above its lanes. */
+/** Returns the line above the picture. */
 export function showStory(context: ViewContext, { side, commands, table }: ViewPanels): HTMLElement {
-  const { pages, computed, values, element: panel } = side;
+  const { pages, computed, values } = side;
   const { store, announcer } = context;
   const actions = createStoryActions(context);
   const key = commands.find(({ id }) => id === 'nextFinding')?.keys.at(0);
   const hint = (): Child => (key === undefined ? null : keyHint(keyLabel(key), t('next finding')));
   const card = element('div', { class: 'current-finding', 'aria-live': 'polite' });
   pages.selection.before(card);
-  makeRoomFor(card, panel, context);
   const openRequest: typeof actions.select = (request) => void context.ownLanes.open(request).catch(context.onError);
   const showPages = (state: ViewState): void => {
     const sections = {
       hint: hint(),
-      sinceLastRun: isWideAndLow() ? null : (context.host.editor?.sinceLastRun ?? null),
       wrongResult: values.run,
       computed: computed.run,
     };
@@ -41,7 +38,6 @@ export function showStory(context: ViewContext, { side, commands, table }: ViewP
     afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections, openRequest)));
   };
   showPages(store.get());
-  followWideAndLow(() => showPages(store.get()));
   const point = createPointing(context);
   store.subscribe((now, before) => {
     const { story, detail } = now;
@@ -54,56 +50,26 @@ export function showStory(context: ViewContext, { side, commands, table }: ViewP
       `${story.headline}. ${story.findingCount === 0 ? story.noFindings : translateCount(story.findingCount, 'finding', 'findings')}`,
     );
   });
-  return createFindingLines(context, { ...actions, showAllFindings: side.showFindings, showFailed: table.showFailed });
+  return createFindingLine(context, { ...actions, openDetails: side.bar.open, showFailed: table.showFailed });
 }
 
 function hasOtherStory(now: ViewState, before: ViewState): boolean {
   return now.story !== before.story || now.isStoryOutdated !== before.isStoryOutdated || now.tally !== before.tally;
 }
 
-function createFindingLines({ store, host }: ViewContext, actions: LineActions): HTMLElement {
-  const lines = element('div');
-  const region = element('section', { class: 'finding-lines', 'aria-label': t('Result') }, lines);
+function createFindingLine({ store, host }: ViewContext, actions: LineActions): HTMLElement {
+  const line = element('div', { class: 'finding-line' });
   const show = (): void => {
     const state = store.get();
-    const content = isWideAndLow() ? findingLines(currentStory(state), currentFinding(state)?.finding, actions) : [];
-    afterPress(lines, () => updatePage(lines, ...content));
+    const content = findingLine(currentStory(state), currentFinding(state)?.finding.id, state.visitedFinding, actions);
+    afterPress(line, () => updatePage(line, ...content));
   };
-  const arrange = (): void => {
-    if (isWideAndLow() && host.editor !== null) region.append(host.editor.sinceLastRun);
-    show();
-  };
-  arrange();
-  followWideAndLow(arrange);
+  show();
   store.subscribe((now, before) => {
     if (hasOtherStory(now, before) || now.selection !== before.selection || now.visitedFinding !== before.visitedFinding) show();
   });
-  return region;
+  return element('section', { class: 'finding-lines', 'aria-label': t('Result') }, line, host.editor?.sinceLastRun ?? null);
 }
-
-/**
- * A panel below the lanes grows to the height of a finding that the user went to. It does not for a click on a bar that happens to be
- * evidence, because the panel could then cover the bar before the second click.
- */
-function makeRoomFor(card: HTMLElement, panel: HTMLElement, { store, navigation }: ViewContext): void {
-  let lanesBottom = Number.POSITIVE_INFINITY;
-  const fit = (): void => {
-    const state = store.get();
-    const isVisited = card.offsetHeight > 0 && currentFinding(state)?.finding.id === state.visitedFinding;
-    const top = card.getBoundingClientRect().top - panel.getBoundingClientRect().top + panel.scrollTop;
-    panel.style.setProperty('--finding-height', `${isVisited ? Math.ceil(top + card.offsetHeight) + cardMargin : 0}px`);
-    const row = state.position?.row ?? -1;
-    const hasShrunk = panel.offsetTop < lanesBottom;
-    lanesBottom = panel.offsetTop;
-    // The lanes learn their new height only after this frame.
-    if (isVisited && hasShrunk && row >= 0) requestAnimationFrame(() => requestAnimationFrame(() => navigation.scrollToRow(row)));
-  };
-  const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
-  for (const part of [card, panel]) sizes.observe(part);
-  store.subscribe((now, before) => now.visitedFinding !== before.visitedFinding && requestAnimationFrame(fit));
-}
-
-const cardMargin = 6;
 
 /** Each answer reads all waits, so the pointer has to rest first. */
 const restMs = 80;

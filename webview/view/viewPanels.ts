@@ -1,12 +1,11 @@
 // The panels around the timeline, and the commands that their buttons and the keyboard run.
 
-import { isWideAndLow } from '../dom/wideAndLow.ts';
 import { legendHue } from '../draw/drawRows.ts';
 import { type Command, type CommandId, withBindings } from '../input/commands.ts';
 import { createHelp } from '../panels/dialogs.ts';
 import { createRunStatus, type RunStatus } from '../panels/header/status.ts';
-import { createSwitches, type Switches } from '../panels/header/switches.ts';
 import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
+import { createViewChoice, type ViewChoice } from '../panels/header/viewChoice.ts';
 import { createLegend } from '../panels/legend/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimap/minimapPanel.ts';
 import { SearchBox } from '../panels/search/searchBox.ts';
@@ -18,13 +17,14 @@ import { type Summaries, showSummaries } from '../statistics/summaries.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import { type CommandDependencies, createRunCommand } from './commands/runCommand.ts';
 import type { TimelineArea } from './lanes/timelineArea.ts';
+import { currentViewHeight } from './viewHeight.ts';
 
 export interface ViewPanels {
   readonly commands: readonly Command[];
   readonly runCommand: (id: CommandId) => void;
   readonly search: SearchBox;
   readonly toolbar: Toolbar;
-  readonly switches: Switches;
+  readonly viewChoice: ViewChoice;
   readonly status: RunStatus;
   readonly minimap: MinimapPanel;
   readonly side: SidePanel;
@@ -68,13 +68,13 @@ export function createViewPanels(
   });
   const search = connectSearch(context, { lanes, tiles });
   const summaries = showSummaries({ ...context, theme }, side, (query) => search.setQuery(query));
-  const switches = createSwitches(context, commands, runCommand);
+  const viewChoice = createViewChoice(context, commands, runCommand);
   return {
     commands,
     runCommand,
     search,
-    toolbar: createToolbar(status.element, switches.elements, search.element, commands, runCommand, (command) => host.editor?.run(command)),
-    switches,
+    toolbar: createToolbar({ status: status.element, views: viewChoice.element, search: search.element }, commands, runCommand, (command) => host.editor?.run(command)),
+    viewChoice,
     status,
     minimap: createMinimapPanel((window) => navigation.show(window), links.select),
     side,
@@ -88,10 +88,10 @@ export function createViewPanels(
   };
 }
 
-/** A wide and low view has room below its lanes for either the details or the table. */
+/** A low view has room below its lanes for either the details or the table. */
 function openOneAtATime({ bar }: SidePanel, table: TablePanel): void {
-  table.onToggle((isOpen) => isOpen && isWideAndLow() && bar.close());
-  bar.onOpen(() => isWideAndLow() && table.restore(null));
+  table.onToggle((isOpen) => isOpen && currentViewHeight() === 'low' && bar.close());
+  bar.onOpen(() => currentViewHeight() === 'low' && table.restore(null));
 }
 
 /** Connects the search box to the filter of the timeline, in both directions. */

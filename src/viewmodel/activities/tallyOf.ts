@@ -18,6 +18,7 @@ export function tallyOf(trace: Trace): Tally | undefined {
   const lastFailure = recorded.lastFailed < 0 ? undefined : describeFailure(trace, recorded.lastFailed);
   return {
     tests: recorded.tests,
+    ...(recorded.failedTests > 0 && { failedTests: recorded.failedTests }),
     served,
     ...(open.length > 0 && { open }),
     ...(lastFailure && { lastFailure }),
@@ -30,16 +31,17 @@ function describeFailure({ spans, strings }: Trace, request: SpanIndex): string 
   return [strings[spans.name[request]], strings[spans.detail[request]]].filter(Boolean).join(' · ');
 }
 
-interface Counts extends Pick<Tally, 'tests'> {
+interface Counts extends Required<Pick<Tally, 'tests' | 'failedTests'>> {
   /** −1 if no request, job or handler has failed. */
   readonly lastFailed: SpanIndex;
 }
 
 const countEnded: (spans: SpanTable) => Counts = oncePerTrace(({ count, kind, outcome }: SpanTable) => {
-  const counts = { tests: 0, lastFailed: -1 };
+  const counts = { tests: 0, failedTests: 0, lastFailed: -1 };
   for (let span = 0; span < count; span++) {
     const hasFailed = outcome[span] === activityCode.failed;
     if (kind[span] === spanCode.test && (hasFailed || outcome[span] === activityCode.succeeded)) counts.tests++;
+    if (kind[span] === spanCode.test && hasFailed) counts.failedTests++;
     if (hasFailed && servedCodes.has(kind[span])) counts.lastFailed = span;
   }
   return counts;

@@ -29,15 +29,15 @@ export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?:
 
 /** Null if the overview is to be shown. A live run that has outgrown its swim-lanes does not return to them. */
 export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options: RowOptions, earlier?: RowLayout): RowLayout | null {
-  const { swimLanes, swimLaneArea: area, filter } = options;
-  if (swimLanes === undefined || filter !== '') return null;
+  const { swimLanes, swimLaneArea: area } = options;
+  if (swimLanes === undefined) return null;
   const hasActivities = canShowActivities(index, options, earlier);
   if (swimLanes === 'always') {
     if (hasActivities) return layoutActivities(index, origin, options, earlier);
     const scope = area === undefined ? wholeScope(index.trace) : statisticsScopeOf(index.trace, layoutRows(index, options, earlier), area);
     return layoutOnAxis(index, swimLaneRows(index, scope), options, earlier);
   }
-  const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.options.filter === '' && earlier.own === undefined;
+  const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.own === undefined;
   // Only the overview folds the starts that a watcher has replaced.
   const hasEarlierStarts = earlierStartsOf(index.trace).size > 0;
   const rows = hasActivities || origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index, earlier);

@@ -64,7 +64,7 @@ function frequentNames({ strings }: Trace, flows: Flows): Traffic['names'] {
   flows((_from, _to, count, name) => {
     if (name !== 0) counts.set(name, (counts.get(name) ?? 0) + count);
   });
-  const named = Array.from(counts, ([name, count]) => ({ name: strings[name], count }));
+  const named = Array.from(counts, ([name, count]) => ({ name: strings[name], count })).filter(({ count }) => count > 1);
   return named.sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1)).slice(0, maxListedNames);
 }
 

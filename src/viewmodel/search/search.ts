@@ -11,7 +11,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import type { SearchResult } from '../../protocol/timelineSource.ts';
 import { t } from '../../text/translate.ts';
+import { locateInRows } from '../activities/locateInActivities.ts';
 import { rowAnchorOf, timeOf } from '../locate.ts';
+import { activityOfItem } from '../own/activityOfItem.ts';
 import { findMatches, type MatchList } from './findMatches.ts';
 import { listMatches } from './listMatches.ts';
 import { nearestLocation } from './matchNames.ts';
@@ -76,6 +78,20 @@ function lanesOfMatches(index: TraceIndex, lists: readonly MatchList[]): Readonl
   return lanes;
 }
 
+/** In the lanes of requests and tests, the result finds the row of an item, or else that of its request or test. It returns −1 for neither. */
+function createOwnerRows(index: TraceIndex, layout: RowLayout): (item: Selection) => number {
+  const rowsByKey = new Map(layout.rows.map(({ key }, row) => [key, row]));
+  const rowOf = (item: Selection): number => {
+    const { row, lanes } = locateInRows(index, layout, item);
+    return row >= 0 ? row : (rowsByKey.get(lanes[0]) ?? -1);
+  };
+  return (item) => {
+    if (item.kind === 'lane') return -1;
+    const activity = item.kind === 'event' ? activityOfItem(index, item) : null;
+    return rowOf(activity === null ? item : { kind: 'span', index: activity.span });
+  };
+}
+
 /** Running code is also highlighted on the strip of its thread, and a message at both ends. O(matches + slices). */
 function placeMatches(index: TraceIndex, layout: RowLayout, lists: readonly MatchList[], untilNs: Nanoseconds): Highlights {
   const { tasks, slices, waits, events, messages } = index.trace;
@@ -111,7 +127,15 @@ function placeMatches(index: TraceIndex, layout: RowLayout, lists: readonly Matc
       if (!hasItems) onRow(rowOfLane(layout, lane), { kind: 'lane', index: lane });
     },
   };
-  for (const { kind, items } of lists) items.forEach(place[kind]);
+  const placeInLanes = (kind: MatchList['kind'], item: number): void => {
+    const selection = { kind, index: item };
+    const row = rowOfOwner(selection);
+    if (row < 0) place[kind](item);
+    else onRow(row, selection);
+  };
+  const rowOfOwner = createOwnerRows(index, layout);
+  const hasActivities = layout.own?.swimLanes?.activities !== undefined;
+  for (const { kind, items } of lists) items.forEach(hasActivities ? (item) => placeInLanes(kind, item) : place[kind]);
   for (let slice = 0; slice < slices.count; slice++) if (isMatch[slices.task[slice]] === 1) onStrip(slice);
   return highlights;
 }

@@ -10,7 +10,7 @@ type Offsets = Float32Array | Float64Array;
 /** In a lane of its own, even the shortest run of a call should be easy to see and to click. */
 const minRunPixels = 3;
 
-/** Returns both as they are, unless they show swim-lanes. These have neither counters, charts nor matches. */
+/** Returns both as they are, unless they show swim-lanes. These have neither counters nor charts. */
 export function foldTile(tile: Tile, screen: Scale): { readonly tile: Tile; readonly scale: Scale } {
   const { folds, ...linear } = screen;
   if (folds === undefined) return { tile, scale: screen };
@@ -44,6 +44,7 @@ export function foldTile(tile: Tile, screen: Scale): { readonly tile: Tile; read
       spans: bars(tile.spans, tile.threads.length === 0 ? minRunPixels : 0),
       messages: bars(tile.messages),
       ...(tile.wakeUps && { wakeUps: bars(tile.wakeUps) }),
+      ...(tile.matches && { matches: bars(tile.matches) }),
       marks: { ...tile.marks, at: tile.marks.at.map(fold) },
       failures: { ...tile.failures, at: tile.failures.at.map(fold) },
       waitLabels: intervals(tile.waitLabels),

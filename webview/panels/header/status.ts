@@ -100,25 +100,29 @@ function summaryOf(overview: Verdict, isChecked: boolean): Child[] {
   const unended = overview.trigger === null ? t('end not recorded') : t('saved while the program ran');
   const [firstLine] = (overview.ended ?? (overview.isImported ? t('imported') : unended)).split('\n', 1);
   const exit = overview.exit === undefined ? null : minor(` · ${overview.exit.split('\n', 1)[0]}`);
-  const lacksRecords = overview.gaps.length > (overview.unmatchedOptions ?? 0);
   const limits = [
-    ...(lacksRecords && !overview.isPartial && !overview.isImported ? [t('incomplete trace')] : []),
     ...(overview.level === 'watch' ? [t('recording level: watch')] : []),
     ...(overview.level === 'mixed' ? [t('only partly in full detail')] : []),
   ];
   const pausedNs = stoodStillNs(overview.standstills ?? [], 0, Infinity);
   const ran = formatDuration(runDuration(overview));
   const duration = pausedNs > 0 ? t('{0}, without {1} of pauses', ran, formatDuration(pausedNs)) : ran;
-  // The counts of a part would be mistaken for those of the run.
-  const counts = overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview);
   const main = limits.length === 0 ? [duration] : [minor(`${duration} · `), element('span', { class: 'limits' }, limits.join(' · '))];
-  const facts = element('span', { class: 'counts' }, ...main, ...counts.map((count) => minor(` · ${count}`)));
+  const tests = describeTests(overview);
+  const facts = element('span', { class: 'counts' }, tests && `${tests} · `, ...main);
   return [
     icon(iconOf(overview, isChecked)),
     element('span', { class: overview.failed ? 'outcome failed' : 'outcome' }, firstLine, exit),
     // That a run is simulated must be readable in a narrow header, too.
-    ...(overview.isSimulated && !lacksRecords ? [] : [' · ', facts]),
+    ...(overview.isSimulated ? [] : [' · ', facts]),
   ];
+}
+
+/** Null unless the whole run is loaded, because the counts of a part would be mistaken for those of the run. */
+function describeTests({ tally, isPartial, excerpt }: Overview): string | null {
+  if (!tally?.tests || !tally.isExact || isPartial || excerpt !== null) return null;
+  const { tests, failedTests = 0 } = tally;
+  return t('tests: {0} passed, {1} failed', formatCount(tests - failedTests), formatCount(failedTests));
 }
 
 function details(overview: Verdict): Child[] {
@@ -135,7 +139,7 @@ function details(overview: Verdict): Child[] {
       ...(pausedNs > 0 ? fact(t('Paused in the debugger'), t('{0}, not counted in durations', formatDuration(pausedNs))) : []),
       ...(overview.ended === null ? [] : fact(t('Result'), overview.exit ?? overview.ended)),
       ...(overview.trigger === null ? [] : fact(t('Trace'), describeTrigger(overview.trigger))),
-      ...fact(t('Loaded'), [...mainCounts(overview), ...otherCounts(overview)].join(' · ')),
+      ...fact(t('Loaded'), countsOf(overview).join(' · ')),
     ),
     overview.values === undefined ? null : element('p', {}, valuesText()),
     ...missing.slice(0, maxListedGaps).map((text) => element('p', {}, text)),
@@ -155,17 +159,14 @@ function recordingText({ live, paused, change }: LiveState, isSimulated = false,
   return [paused ? t('view frozen · {0}', progress) : progress, isSimulated ? null : minor(` · ${events}`)];
 }
 
-function mainCounts({ counts }: Overview): string[] {
-  return [
+function countsOf({ counts }: Overview): string[] {
+  const texts = [
     ...(counts.machines > 1 ? [translateCount(counts.machines, 'machine', 'machines')] : []),
     ...(counts.processes > 1 ? [translateCount(counts.processes, 'process', 'processes')] : []),
     translateCount(counts.threads, 'thread', 'threads'),
-    translateCount(counts.tasks, 'task', 'tasks'),
+    translateCount(counts.messages, 'message', 'messages'),
+    translateCount(counts.events, 'event', 'events'),
   ];
-}
-
-function otherCounts({ counts }: Overview): string[] {
-  const texts = [translateCount(counts.messages, 'message', 'messages'), translateCount(counts.events, 'event', 'events')];
   // Losses are counted in records, which are not the same number as events.
   if (counts.lost > 0) return [...texts, t('some events are lost')];
   return counts.lostAtMost > 0 ? [...texts, t('some events may be lost')] : texts;

@@ -8,7 +8,7 @@ import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { ViewState } from '../../state/viewState.ts';
-import { isHeadlineVerdict, verdictOf } from './findingLines.ts';
+import { isHeadlineVerdict, verdictOf } from './findingLine.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
 import { meanwhileSection } from './meanwhileSection.ts';
@@ -21,7 +21,6 @@ import { workloadSections } from './workloadSections.ts';
 /** `wrongResult` and `computed` load their own data. */
 interface RunSections {
   readonly hint: Child;
-  readonly sinceLastRun: Child;
   readonly wrongResult: Child;
   readonly computed: Child;
 }
@@ -32,7 +31,7 @@ type RunState = Pick<ViewState, 'story' | 'isStoryOutdated' | 'pointed'>;
 export function findingsPage(
   { story, pointed }: RunState,
   actions: StoryActions,
-  { hint, sinceLastRun, wrongResult }: RunSections,
+  { hint, wrongResult }: RunSections,
 ): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   const workload = workloadLine(story);
@@ -45,7 +44,6 @@ export function findingsPage(
       isWorkloadFirst ? workload : null,
       outputLink(story, actions),
     ),
-    sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
     meanwhileSection(story.meanwhile, actions),
     isWorkloadFirst || workload === null ? null : element('p', { class: 'dim' }, workload),

@@ -64,6 +64,6 @@ async function switchLanes({ store, rowControl, navigation, announcer }: ViewCon
   // The rows of an area exist in only one of the two lists.
   store.update({ range: null, scrollTop: 0, chosenView: swimLanes === null ? 'lanes' : 'overview' });
   if (area !== undefined) navigation.goToSelection(fitInterval(area, navigation.bounds));
-  await rowControl.setSwimLanes({ swimLanes: swimLanes === null ? 'always' : undefined, swimLaneArea: area, filter: '' });
+  await rowControl.setSwimLanes({ swimLanes: swimLanes === null ? 'always' : undefined, swimLaneArea: area });
   announcer.announce(swimLanes === null ? t('Lanes') : t('Overview'));
 }

@@ -1,6 +1,5 @@
-// The lines above the lanes of a wide and low view: the verdict, and the first findings.
+// The line above the picture: one finding or the verdict, the next step, and arrows to the other findings.
 
-import { withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
 import type { ServedKind } from '../../../src/model/codes.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import { areAboutTime } from '../../../src/protocol/firstView.ts';
@@ -9,15 +8,14 @@ import { countOfKind } from '../../../src/text/countOfKind.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount, translateText } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
+import { iconButton } from '../../dom/icons.ts';
 import { sourceLink } from '../phrases.ts';
 import { badge, findingText } from './findingList.ts';
+import { nextStepButton } from './nextStepSection.ts';
 import type { StoryActions } from './storyActions.ts';
 
-/** More would take the room of the lanes. */
-const maxLines = 3;
-
 export interface LineActions extends StoryActions {
-  showAllFindings(): void;
+  openDetails(): void;
   showFailed(kind: ServedKind): void;
 }
 
@@ -32,30 +30,58 @@ export function verdictOf(story: RunStory): string {
   return findingCount === 0 ? noFindings : translateCount(findingCount, 'finding', 'findings');
 }
 
-/** A first finding that needs action is the verdict of the lines. Other runs have a line for theirs. */
+/** A first finding that needs action takes the place of the verdict. */
 export function hasVerdictLine({ findings }: RunStory): boolean {
   return findings.length === 0 || findings[0].severity === 'information';
 }
 
-/** @param story - null while the trace is being analyzed */
-export function findingLines(story: RunStory | null, current: NumberedFinding | undefined, actions: LineActions): Child[] {
+/**
+ * @param story - null while the trace is being analyzed
+ * @param selectedId - of the finding whose evidence is selected
+ * @param visitedId - of the finding that the user went to last
+ */
+export function findingLine(story: RunStory | null, selectedId: string | undefined, visitedId: string | null, actions: LineActions): Child[] {
   if (story === null) return [element('p', { class: 'verdict-line dim' }, t('Analyzing the trace'))];
+  const first = hasVerdictLine(story) ? undefined : story.findings[0];
+  const shown = story.findings.find(({ id }) => id === (selectedId ?? visitedId)) ?? first;
   const failed = failedRequestsLink(story, actions);
-  const shown = withoutRepeatedSuggestions(story.findings).slice(0, hasVerdictLine(story) ? maxLines - 1 : maxLines);
-  const restCount = story.findingCount - shown.length;
-  const more = button({ class: 'link more-findings', 'data-key': 'more' }, actions.showAllFindings, t('{0} more', formatCount(restCount)));
-  const lines = shown.map((finding) => findingLine(finding, finding.id === current?.id, actions));
-  const latest = story.tally?.lastFailure === undefined ? null : element('span', { class: 'dim last-failure' }, story.tally.lastFailure);
-  const links = [restCount > 0 ? more : null, ...(hasVerdictLine(story) ? [] : [failed, latest])];
-  const list = element('div', { class: 'first-findings' }, element('ol', {}, ...lines), ...links);
-  return [hasVerdictLine(story) ? verdictLine(story, failed) : null, lines.length > 0 ? list : null];
+  const next = nextStepButton(story.next, actions);
+  if (shown === undefined) return [verdictLine(story, failed), next, arrows(story, -1, actions)];
+  return [
+    oneFinding(shown, shown.id === selectedId, actions),
+    failed,
+    next ?? explainButton(shown, actions),
+    arrows(story, story.findings.indexOf(shown), actions),
+  ];
+}
+
+function explainButton(finding: NumberedFinding, actions: LineActions): HTMLElement {
+  const explain = (): void => {
+    actions.openDetails();
+    actions.showFinding(finding);
+  };
+  return button({ class: 'outlined', 'data-key': 'explain', title: t('Show the evidence and what to do about it') }, explain, t('Explain'));
+}
+
+/** `at`: the position of the shown finding; −1 if the line has the verdict. */
+function arrows({ findings, findingCount }: RunStory, at: number, actions: StoryActions): Child {
+  if (findings.length === 0 || (at === 0 && findingCount === 1)) return null;
+  const goTo = (position: number) => (): void => actions.showFinding(findings.at(position % findings.length)!);
+  const count = at < 0 ? translateCount(findingCount, 'finding', 'findings') : t('{0} of {1}', formatCount(at + 1), formatCount(findingCount));
+  return element(
+    'div',
+    { class: 'finding-arrows' },
+    at < 0 ? null : iconButton('previous', t('Previous finding'), goTo(at - 1), { 'data-key': 'previous' }),
+    count,
+    iconButton('expand', t('Next finding'), goTo(at + 1), { 'data-key': 'next' }),
+  );
 }
 
 function failedRequestsLink({ tally }: RunStory, actions: LineActions): HTMLElement | null {
   const served = tally?.served.find(({ failed }) => failed > 0);
   if (served === undefined) return null;
   const text = t('{0} of {1} failed', formatCount(served.failed), countOfKind(served.kind, served.count));
-  return button({ class: 'link failed-requests', 'data-key': 'failed' }, () => actions.showFailed(served.kind), text);
+  return button({ class: 'link failed-requests', 'data-key': 'failed', title: lastFailureOf(tally) }, () => actions.showFailed(served.kind), text);
 }
 
 function lastFailureOf(tally: Tally | undefined): string {
@@ -77,23 +103,17 @@ function verdictLine(story: RunStory, failed: HTMLElement | null): HTMLElement {
   return verdict.startsWith(words) ? line([failed, verdict.slice(words.length)], [rest]) : line([verdict], [failed, rest && `. ${rest}`]);
 }
 
-/** The suggestion of the current finding is below the lanes, where it has more room. */
-function findingLine(finding: NumberedFinding, isCurrent: boolean, actions: StoryActions): HTMLElement {
+/** The suggestion of the selected finding is below the lanes, where it has more room. */
+function oneFinding(finding: NumberedFinding, isSelected: boolean, actions: StoryActions): HTMLElement {
   const { id, location } = finding;
   const message = translateText(finding.message);
   const suggestion = finding.suggestion ? translateText(finding.suggestion) : '';
-  const attributes = {
-    class: 'link covering',
-    'data-key': id,
-    'aria-label': findingText(finding),
-    title: `${message}\n${suggestion}`.trim(),
-  };
+  const attributes = { class: 'link text', 'data-key': id, 'aria-label': findingText(finding), title: `${message}\n${suggestion}`.trim() };
   return element(
-    'li',
-    { 'aria-current': isCurrent && 'true' },
+    'div',
+    { class: 'shown-finding', 'aria-current': isSelected && 'true' },
     badge(finding),
     button(attributes, () => actions.showFinding(finding), element('span', {}, message)),
-    element('span', { class: 'suggestion' }, element('span', {}, isCurrent ? '' : suggestion)),
     location && sourceLink(location, actions.reveal, shortLocation(location)),
   );
 }
