@@ -1,5 +1,6 @@
 // The pictures of VS Code with the packaged extension, each in a new window on the sample programs.
 
+import { chooseFromMenu } from '../../test/support/pageMenus.ts';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -80,7 +81,7 @@ async function watchDeadlock(workbench, folder) {
   await workbench.command('Trace Concurrency: Run Current File');
   await workbench.timeline();
   while (!execFileSync(process.execPath, ['client.mjs'], { cwd: folder, encoding: 'utf8' }).includes('TimeoutError'));
-  await pressKeys(await workbench.timeline(':is(.first-findings, .findings):visible >> nth=0'), 'n');
+  await pressKeys(await workbench.timeline(':is(.shown-finding, .findings):visible >> nth=0'), 'n');
   await scrollTo(workbench, 18);
 }
 
@@ -114,7 +115,7 @@ async function runSmallProgram(workbench) {
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
   const timeline = await workbench.timeline('.swim-lanes .status .outcome');
-  if (await timeline.getByRole('button', { name: 'Steps', pressed: true }).isVisible()) await pressKeys(timeline, 'Shift+R');
+  if (await timeline.getByRole('button', { name: 'Axis: steps' }).isVisible()) await pressKeys(timeline, 'Shift+R');
   await scrollTo(workbench, 12);
 }
 
@@ -123,7 +124,7 @@ async function stepThroughSample(workbench) {
   await workbench.open('order.ts');
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
-  const timeline = await workbench.timeline('.axes [aria-pressed=true]:has-text("Steps")');
+  const timeline = await workbench.timeline('.axis-choice:visible:has-text("steps")');
   await pressKeys(timeline, 'v', ...Array(5).fill('ArrowRight'));
 }
 

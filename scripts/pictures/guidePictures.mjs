@@ -1,5 +1,6 @@
 // The pictures of the how-tos: the first screen of each run, or the dialog that its guide is about.
 
+import { chooseAxis, chooseFromMenu } from '../../test/support/pageMenus.ts';
 import { recordFlight, recordGuide, recordMachines, recordTutorial } from './recordings.mjs';
 import { openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
@@ -18,7 +19,7 @@ async function showMachines(browser) {
 
 async function showAbandoned(browser) {
   const page = await openTimeline(browser, recordGuide('abandoned', ['booking.mjs']), { width, height: 300 });
-  await page.getByRole('button', { name: 'Time', exact: true }).click();
+  await chooseAxis(page, 'Time');
   return takeScreenshot(page);
 }
 
@@ -30,7 +31,7 @@ async function showExport(browser) {
 
 async function showComparison(browser) {
   const page = await openTimeline(browser, recordTests('pass', 'account.test.mjs'), { width, height: 520 });
-  await page.getByRole('button', { name: 'Compare…' }).click();
+  await chooseFromMenu(page, 'Compare traces…');
   await page.locator('dialog input[type=file]').setInputFiles(recordTests('fail', 'account.test.mjs', { CHECK_MS: '150' }));
   await page.locator('.comparison li').first().waitFor();
   return takeScreenshot(page);

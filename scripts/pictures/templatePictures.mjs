@@ -1,5 +1,6 @@
 // The picture of each template: the messages or the threads of its example, during the story in its README.
 
+import { chooseAxis } from '../../test/support/pageMenus.ts';
 import { recordTemplate } from './recordings.mjs';
 import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
@@ -42,7 +43,7 @@ async function showMessages(browser, name) {
   const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: Math.max(minDiagramHeight, 200 + 85 * nodes) });
   if (select !== undefined) await findEvent(page, select);
   if (find === undefined) {
-    await page.getByRole('button', { name: 'Time', exact: true }).click();
+    await chooseAxis(page, 'Time');
     await page.locator('.diagram').press('0', { delay: 300 });
   }
   return takeScreenshot(page);

@@ -1,10 +1,9 @@
-// Opens the details of a view, which start closed if it is wide and low.
+// Opens the details of a view, which start closed unless it is tall.
 
 import type { Frame, Page } from 'playwright-core';
 
-/** Does nothing if they are open. `view`: which of the two views is shown. */
+/** Opens the selected tab. `view`: which of the two views is shown. */
 export async function openDetails(page: Page | Frame, view: 'timeline' | 'messages' = 'timeline'): Promise<void> {
   const parent = view === 'messages' ? '.messages' : '.view:not([aria-busy]) > .workspace';
-  const opener = page.locator(`${parent} > .details-bar .details-opener`);
-  if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.click();
+  await page.locator(`${parent} > .details-bar [role=tab][aria-selected=true]`).click();
 }

@@ -20,10 +20,8 @@ export function measureRoom(view: Page | Frame): Promise<Room> {
       );
     };
     const rows = [...document.querySelectorAll('.row[data-kind=tasks]:not(.starts-block, .secondary)')];
-    const place = document.querySelector('.first-findings') === null ? '.panel' : '.finding-lines';
-    const [text, line] = ['.covering', '[data-link=source]'].map((part) =>
-      document.querySelector(`${place} ol > li:has(.finding-number) ${part}`),
-    );
+    const place = '.finding-line';
+    const [text, line] = ['.text', '[data-link=source]'].map((part) => document.querySelector(`.shown-finding ${part}`));
     return {
       lanes: document.querySelector('.lanes')!.clientHeight / innerHeight,
       functions: rows.filter((row) => isInside(row, '.lanes')).map((row) => row.querySelector('.name')!.textContent),

@@ -1,5 +1,6 @@
 // The table of operations in the dialog Compare Traces of an exported page.
 
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { library } from '../support/libraryRuns.ts';
@@ -14,7 +15,7 @@ afterAll(() => fixture.stop());
 
 it('takes the earlier run for A, also if it is the chosen file, and keeps the differences of order one click further', async () => {
   const page = await openRunPage(fixture, readRecordedRun(await library({ IS_PARALLEL: '1' })));
-  await page.getByRole('button', { name: 'Compare…' }).click();
+  await chooseFromMenu(page, 'Compare traces…');
   await page.locator('[type=file]').setInputFiles(await library());
   await page.getByRole('heading', { name: /^GET \/books is [\d.]+ times as fast/ }).waitFor();
   expect(await page.locator('.operations tbody tr').first().innerText()).toMatch(

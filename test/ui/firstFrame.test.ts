@@ -1,5 +1,6 @@
 // The first frame of an exported page, while its worker has not answered yet.
 
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -119,7 +120,7 @@ it('an error replaces the first frame if the trace of the page is cut off', asyn
 it('a view that follows the trace is shown after the first frame', async () => {
   const page = clicked;
   await page.getByRole('combobox').fill('');
-  await page.getByRole('button', { name: 'Export…', exact: true }).click();
+  await chooseFromMenu(page, 'Export…');
   await page.getByRole('button', { name: 'Copy link' }).click();
   const view = new URLSearchParams(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash.slice(1)).get('view')!;
   const shared = await openChanged((html) => html + viewElement(view));

@@ -46,7 +46,7 @@ describe('live timeline', () => {
     await page.locator('.status .recording').waitFor({ state: 'hidden' });
     await waitForPaint(page);
     expect(await page.locator('.status .counts').textContent()).toContain('2 threads');
-    expect(await page.locator('[data-command=follow]').isVisible()).toBe(false);
+    expect(await page.locator('[data-command=follow]').getAttribute('hidden')).toBe('');
     await page.getByRole('button', { name: 'hang never settled' }).first().waitFor();
     await takeScreenshot(page, '3-ended');
     expect(pageErrors).toEqual([]);
@@ -57,7 +57,7 @@ describe('live timeline', () => {
     const placeAt = (width: number) => page.setViewportSize({ width, height: 700 }).then(() => page.locator('.views').boundingBox());
     const before = [await placeAt(620), await placeAt(1400)];
     end();
-    await page.locator('.live-tools').waitFor({ state: 'hidden' });
+    await page.locator('[data-command=follow][hidden]').waitFor({ state: 'attached' });
     expect([await placeAt(620), await placeAt(1400)]).toEqual(before);
   });
 
@@ -80,7 +80,7 @@ describe('live timeline', () => {
     });
     for (const part of [0.4, 0.5, 0.6, 0.8, 1]) await grow(part);
     end();
-    await page.locator('.live-tools').waitFor({ state: 'hidden' });
+    await page.locator('[data-command=follow][hidden]').waitFor({ state: 'attached' });
     expect(await seen.jsonValue()).toEqual(['swim-lanes', 'overview']);
   });
 

@@ -37,7 +37,7 @@ describe('timeline page', () => {
   it('the header shows the program, how it ended, its duration and its counts', async () => {
     const { page } = sample;
     expect(await page.locator('.run-title').innerText()).toBe('crawler.ts');
-    expect(await page.locator('.status').innerText()).toBe('ended normally · 1.75 s · 2 processes · 4 threads · 2,063 tasks');
+    expect(await page.locator('.status').innerText()).toBe('ended normally · 1.75 s');
   });
 
   it('an exported page without values names the command that records them', async () => {

@@ -1,5 +1,6 @@
 // The swim-lanes in logical time on the page: stepping, the panel of a step, and the lanes of a race.
 
+import { chooseAxis } from '../support/pageMenus.ts';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
@@ -17,7 +18,7 @@ beforeAll(async () => {
 beforeEach(() => press('Escape', 'Escape', '0'));
 afterAll(() => fixture.stop());
 
-const isLogical = () => page.getByRole('button', { name: 'Steps', exact: true }).getAttribute('aria-pressed');
+const isLogical = () => page.locator('.corner [data-axis=logical]').getAttribute('aria-pressed');
 const title = () => page.locator('.step-heading h2').allTextContents();
 const names = () => page.locator('.labels .name').allTextContents();
 
@@ -40,7 +41,7 @@ it('the run opens in logical time, and real time has the same rows and selection
 });
 
 it('the arrows take steps after a click on Steps', async () => {
-  await page.getByRole('button', { name: 'Steps', exact: true }).click();
+  await chooseAxis(page, 'Steps');
   await page.keyboard.press('ArrowRight');
   await waitForPaint(page);
   expect(await title()).toEqual([expect.stringMatching(/^Step 1 of/)]);

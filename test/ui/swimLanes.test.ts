@@ -1,5 +1,6 @@
 // The swim-lanes on the page: the switch to the overview, folded time under the pointer, and clocks. For live runs, see live.test.ts.
 
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { showOverview } from '../support/showOverview.ts';
@@ -102,7 +103,7 @@ it('a move that changes nothing in folded time is no step for undo', async () =>
 
 it('Clocks writes into the picture, and Shift+V takes that back', async () => {
   const before = await picture();
-  await page.getByRole('button', { name: 'Clocks', pressed: false }).click();
+  await chooseFromMenu(page, 'vector clock');
   await waitForPaint(page);
   expect((await picture()) === before).toBe(false);
   await press(page, 'Shift+V');

@@ -1,5 +1,6 @@
 // The tools of the timeline: measuring, notes, sharing and comparing.
 
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
@@ -100,7 +101,7 @@ it('a link and a saved file show another person the same window, selection, rows
   await page.getByRole('textbox', { name: 'Filter the table' }).fill('503');
   await expect.poll(async () => (await viewOf(page)).table[0], patient).toBe('GET /page/7');
   const share = async (name: string): Promise<void> => {
-    await page.getByRole('button', { name: 'Export…', exact: true }).click();
+    await chooseFromMenu(page, 'Export…');
     await page.getByRole('button', { name }).click();
   };
   await share('Copy link');
@@ -128,7 +129,7 @@ it('a link with an invalid view changes nothing, and says so', async () => {
 });
 
 it('Compare… reads another exported page, and reports a file that is no trace', async () => {
-  await page.getByRole('button', { name: 'Compare…' }).click();
+  await chooseFromMenu(page, 'Compare traces…');
   await page.locator('[type=file]').setInputFiles('package.json');
   await page.getByRole('heading', { name: 'This trace cannot be read' }).waitFor();
   await page.locator('[type=file]').setInputFiles(join(fixture.folder, 'sample.ctrace.html'));

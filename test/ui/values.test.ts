@@ -1,5 +1,6 @@
 // Recorded values in the timeline: the names of calls, their values, and the question where one came from.
 
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -137,7 +138,7 @@ describe('the page of a trace with values', () => {
   });
 
   it('warns that a copy of the page has the values', async () => {
-    await page.getByRole('button', { name: 'Export…' }).click();
+    await chooseFromMenu(page, 'Export…');
     const text = await page.getByRole('dialog').innerText();
     await page.keyboard.press('Escape');
     expect(text).toContain('holds the values of variables');
@@ -162,7 +163,7 @@ describe('the page of a trace with values', () => {
       '12 reads terms.discount → 0.5 sharedTerms.mjs:9',
     ]);
     await page.getByRole('button', { name: 'All lanes' }).waitFor();
-    await page.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
+    await page.getByRole('button', { name: 'Axis: steps' }).waitFor();
   });
 
   it('shows no numbers of findings among those of the steps', async () => {

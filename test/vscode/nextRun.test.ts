@@ -16,7 +16,7 @@ it('says that it waits for the start, and shows the output to click on in the fi
   let hasHandedOver = false;
   (await w.timeline()).onDidReceiveMessage(({ kind }) => (hasHandedOver ||= kind === 'handOver'));
   await run.end('words');
-  await shown('.details-opener[aria-expanded=false]');
+  await shown('.view:not([aria-busy]) .details-summary');
   await until(() => hasHandedOver);
 
   await (await w.startRun('slow.ts')).end('values');

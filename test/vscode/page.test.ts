@@ -1,5 +1,6 @@
 // The parts of the timeline's page that only an editor has, in a browser, with the extension in the stand-in for VS Code.
 
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { cpSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -67,7 +68,7 @@ it('shows the picture of a problem that the editor selects', async () => {
 
 it('has one button for the next step of a failed run', async () => {
   const w = await openRun('unlucky');
-  const buttons = page.locator('[data-page=run] button.outlined');
+  const buttons = page.locator('.finding-line button.outlined');
   await expect.poll(() => buttons.allInnerTexts()).toEqual(['Try Other Orders']);
   await buttons.click();
   await w.answer('may come from another machine');
@@ -99,15 +100,10 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   await w.answer('words.html');
 });
 
-it('gives the commands of a run their words before Compare…, which is then in the menu', async ({ onTestFinished }) => {
-  const size = page.viewportSize()!;
-  onTestFinished(() => page.setViewportSize(size));
-  await page.setViewportSize({ width: 1080, height: 440 });
+it('has Run Again as the main action of its header, and Find a Failure beside it', async () => {
   await openRun('words');
-  await expect.poll(() => page.locator('.toolbar').innerText()).toMatch(/Run Again\s+Record More…\s+Find a Failure/);
-  expect(await page.locator('.toolbar').innerText()).not.toContain('Compare…');
-  await press('More');
-  await page.locator('.menu [data-command=compare]').waitFor();
+  await expect.poll(() => page.locator('.toolbar button:visible:not(.status)').allInnerTexts()).toEqual(['Lanes', 'Overview', 'Messages', 'Find a Failure', 'Run Again', '']);
+  expect(await page.locator('.toolbar .primary:visible').innerText()).toBe('Run Again');
 });
 
 it('names the project of a run, and does not take the view of another project’s main.ts', async () => {
@@ -222,7 +218,7 @@ it('shows the values of a step in the source, answers a question from there, and
 it('marks the line of the selected step in its editor, until nothing is selected', async () => {
   const w = await openRun('words');
   await w.vscode.window.showTextDocument(w.uri('two words.ts'), { viewColumn: 2 });
-  await page.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'Axis: steps' }).waitFor();
   for (const key of ['ArrowRight', 'ArrowRight']) await page.locator('.timeline').press(key);
   await shown('.step-state', 'Step 2 of');
   const marked = () =>
@@ -324,7 +320,7 @@ it('offers to record a field that has changed', async () => {
   const w = await openRun('instances');
   await page.getByRole('tab', { name: 'Messages' }).click();
   await shown('.message-names li', 'takeBaton');
-  await page.locator('.toolbar').getByRole('button', { name: 'Record More…' }).click();
+  await chooseFromMenu(page, 'Record More…');
   await w.answer('may come from another machine', 'Run');
   expect((await w.answer('Select what to record')).items).toContainEqual(
     expect.objectContaining({ label: 'handovers', description: 'state of a node, changed in this run' }),

@@ -1,5 +1,7 @@
 // Fonts and widths of texts on a canvas. Widths are cached, because measuring takes a tenth of a frame.
 
+import { startOfText } from '../../src/text/startOfText.ts';
+
 const maxWidths = 5_000;
 /** By font, then by text. */
 const widthsByFont = new Map<string, Map<string, number>>();
@@ -29,5 +31,6 @@ export function fitText(ctx: CanvasRenderingContext2D, text: string, width: numb
   if (full <= width) return text;
   // Estimated from the average letter width, which is much faster than measuring every possible length.
   const letters = Math.floor(((width - 8) / full) * text.length);
-  return letters < 3 ? '' : `${text.slice(0, letters)}…`;
+  const start = startOfText(text, letters);
+  return start.length < 3 ? '' : `${start}…`;
 }

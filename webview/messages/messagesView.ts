@@ -48,8 +48,12 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const showMenus = createNodeMenus(canvas.overlay, (action, start) => editor?.actOnNode(action, start));
   const { panel, details, showPages } = createPanel(parts, control);
   const tools = createDiagramTools(parts, control, canvas, details.toggle);
-  // The faults and the steps of a simulation are chosen in the details.
-  if (parts.trace.overview.isSimulated) details.open();
+  // The line of findings is above both views, and opens the details of both.
+  const { bar } = parts.panels.side;
+  details.restore(bar.capture());
+  bar.onOpen(() => details.restore(bar.capture()));
+  // The steps of a simulation are chosen in the details.
+  if (simulation?.steps.get().state) details.open();
   const axis = createAxisChoice(tooltipOf('axis', parts.panels.commands), () => tools.actions.axis?.());
   tools.bar.prepend(axis.element);
   tools.bar.append(createMoreButtons(control));
@@ -81,7 +85,8 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     context.announcer.announce(focusText(now.focus));
   });
   if (simulation !== undefined) root.append(createSimulationMenu(canvas, control, simulation));
-  simulation?.steps.subscribe(() => {
+  simulation?.steps.subscribe((now, before) => {
+    if (now.state && !before.state) details.open();
     showPages();
     paint();
   });

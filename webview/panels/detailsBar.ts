@@ -26,7 +26,7 @@ export interface DetailsBar {
 /** A click on one of the `tabs` opens the panel. `controls` are shown while it is open. */
 export function createDetailsBar(panel: HTMLElement, tabs: HTMLElement, ...controls: readonly HTMLElement[]): DetailsBar {
   let chosen: boolean | null = null;
-  let onOpen = (): void => undefined;
+  const listeners: (() => void)[] = [];
   const tall = matchMedia(tallQuery);
   const summary = element('p', { class: 'details-summary' });
   const closer = iconButton('close', t('Close the details'), () => restore(false));
@@ -39,7 +39,7 @@ export function createDetailsBar(panel: HTMLElement, tabs: HTMLElement, ...contr
     panel.hidden = tools.hidden = !isOpen;
     summary.hidden = isOpen;
     if (losesFocus) tabs.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
-    if (isOpen) onOpen();
+    if (isOpen) for (const listener of listeners) listener();
   }
   restore(null);
   tall.addEventListener('change', () => restore(chosen));
@@ -50,9 +50,7 @@ export function createDetailsBar(panel: HTMLElement, tabs: HTMLElement, ...contr
     showSummary: (parts) => afterPress(summary, () => updatePage(summary, ...parts)),
     open: () => restore(true),
     close: () => restore(false),
-    onOpen(listener) {
-      onOpen = listener;
-    },
+    onOpen: (listener) => void listeners.push(listener),
     toggle: () => restore(panel.hidden === true),
     capture: () => chosen,
     restore,

@@ -1,32 +1,42 @@
 // Says in one line which findings of the last run are gone, which are new, and how the times have changed.
 //
-//   Since the last run · gone: read-await-write in reserve · new: never-settled in close · GET /cart is 2.5 times as fast.
+//   Since the last run · gone: error in reserve · new: warning in close · GET /cart is 2.5 times as fast.
 //
 // The id of a finding changes when an edit moves its line. Findings are therefore matched by their rule, file and function.
 
+import type { Severity } from '../../analysis/findings/finding.ts';
+import { baseName } from '../../model/trace/sourceLocation.ts';
 import { type ExercisedFunction, hasRecurred, type NamedFinding } from '../../report/recurrence.ts';
 import { formatCount } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
+import { t, translatable } from '../../text/translate.ts';
 
 /** `whole`: the program has ended by itself and without a failure, and was recorded in full. In other runs, a missing finding is gone only if its condition has recurred. */
 export type Extent = 'running' | 'part' | 'whole';
 
+type KnownFinding = NamedFinding & { readonly severity: Severity };
+
 export interface RunCheck {
-  readonly findings: readonly NamedFinding[];
+  readonly findings: readonly KnownFinding[];
   readonly extent: Extent;
   readonly exercised?: readonly ExercisedFunction[] | undefined;
 }
 
 const maxNamed = 3;
 
+const severityTexts: Readonly<Record<Severity, string>> = {
+  error: translatable('error in {0}'),
+  warning: translatable('warning in {0}'),
+  information: translatable('information about {0}'),
+};
+
 /** `time`: the sentences on the times of the runs. Null without them if neither run has findings. */
 export function describeChanges(
-  before: readonly NamedFinding[],
+  before: readonly KnownFinding[],
   { findings, extent, exercised = [] }: RunCheck,
   time: string | null = null,
 ): string | null {
   if (before.length + findings.length === 0) return describeTime(time);
-  const isGone = (finding: NamedFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
+  const isGone = (finding: KnownFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
   const { gone = [], unseen = [] } = Object.groupBy(withoutMatches(before, findings), (finding) => (isGone(finding) ? 'gone' : 'unseen'));
   const added = withoutMatches(findings, before);
 
@@ -44,14 +54,14 @@ export function describeTime(time: string | null): string | null {
 }
 
 /** Each of `others` matches one finding, so that one of two alike can be gone. */
-function withoutMatches(findings: readonly NamedFinding[], others: readonly NamedFinding[]): readonly NamedFinding[] {
+function withoutMatches(findings: readonly KnownFinding[], others: readonly KnownFinding[]): readonly KnownFinding[] {
   const keyOf = ({ rule, file, name }: NamedFinding): string => JSON.stringify([rule, file, name]);
   const unmatched = Map.groupBy(others, keyOf);
   return findings.filter((finding) => unmatched.get(keyOf(finding))?.pop() === undefined);
 }
 
-function listOf(findings: readonly NamedFinding[]): string {
-  const names = findings.slice(0, maxNamed).map(({ rule, name }) => (name === '' ? rule : t('{0} in {1}', rule, name)));
+function listOf(findings: readonly KnownFinding[]): string {
+  const names = findings.slice(0, maxNamed).map(({ severity, name, file }) => t(severityTexts[severity], name || baseName(file) || t('the program')));
   const rest = findings.length - maxNamed;
   return rest > 0 ? t('{0} and {1} more', names.join(', '), formatCount(rest)) : names.join(', ');
 }

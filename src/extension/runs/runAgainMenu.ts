@@ -72,7 +72,9 @@ export async function showRunAgainMenu(
   const items = Object.keys(meanings())
     .flatMap((option) => choose(option, valuesOf(all, option)))
     .map((choice) => withOrigin(itemOf(choice, program, isAmong([...chosen, ...suggested], choice)), overview));
-  let highlighted: ChoiceItem | undefined;
+  const hasTicks = items.some((item) => item.picked);
+  // Enter alone takes the first item, Variables.
+  let highlighted = items[0];
   const ticked = await vscode.window.showQuickPick(items, {
     onDidSelectItem(item) {
       highlighted = item as ChoiceItem;
@@ -80,14 +82,13 @@ export async function showRunAgainMenu(
     canPickMany: true,
     matchOnDescription: true,
     title: vscode.l10n.t('Record More: {0}', nameOfProgram(program)),
-    placeHolder: vscode.l10n.t('Select what to record. The program then runs again.'),
+    placeHolder: hasTicks ? vscode.l10n.t('Select what to record. The program then runs again.') : vscode.l10n.t('Select what to record, or press Enter for Variables. The program then runs again.'),
   });
   if (ticked === undefined) return undefined;
 
   // Removing the last tick is a choice too.
-  const isUntouched = ticked.length === 0 && !items.some((item) => item.picked);
-  const picked = isUntouched ? items.filter((item) => item === highlighted) : ticked;
-  if (isUntouched && picked.length === 0) return undefined;
+  const isUntouched = ticked.length === 0 && !hasTicks;
+  const picked = isUntouched ? [highlighted!] : ticked;
   return changeOf(
     chosen,
     items.map(({ choice }) => choice),

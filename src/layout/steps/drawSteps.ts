@@ -1,5 +1,6 @@
 // Turns the picture of the steps into shapes, from the back to the front.
 
+import { startOfText } from '../../text/startOfText.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
@@ -107,7 +108,8 @@ function fitText(texts: readonly string[], room: number, { measure }: StepFrame)
   if (whole !== undefined) return whole;
   const characters = [...texts.at(-1)!];
   while (characters.length >= 3 && measure(`${characters.join('')}…`) > room) characters.pop();
-  return characters.length < 3 ? '' : `${characters.join('')}…`;
+  const start = startOfText(texts.at(-1)!, characters.join('').length);
+  return start.length < 3 ? '' : `${start}…`;
 }
 
 function textAt(x: number, y: number, text: string, ink: Ink): Text[] {

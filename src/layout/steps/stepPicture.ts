@@ -1,6 +1,7 @@
 // The swim-lanes in logical time: everything that the canvas, the panel, the SVG and the table of `steps` show.
 // A position `x` is in pixels at the scale at which every label fits, and a row is an index in the list of rows.
 
+import { startOfText } from '../../text/startOfText.ts';
 import type { Queue } from '../../analysis/steps/queues.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { MessageIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
@@ -141,5 +142,5 @@ const maxLabelLength = 48;
 export function stepLabel({ effects, wordsOnBar: words = effects, location }: ShownStep): string {
   if (words.length === 0) return location === null ? t('code') : `:${location.line}`;
   const text = words.slice(0, maxLabelLength).join(', ');
-  return text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1).toWellFormed()}…`;
+  return text.length <= maxLabelLength ? text : `${startOfText(text, maxLabelLength - 1)}…`;
 }

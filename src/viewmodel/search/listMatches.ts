@@ -47,7 +47,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
   const at: number = selection.index;
   switch (selection.kind) {
     case 'task':
-      return { title: taskTitle(index, at), facts: `${t('task')} · ${duration}` };
+      return { title: taskTitle(index, at), facts: `${t('call')} · ${duration}` };
     case 'slice':
       return { title: taskTitle(index, slices.task[at], at), facts: t('ran {0}', duration) };
     case 'wait':
@@ -72,7 +72,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
         facts:
           tasks === undefined
             ? t(index.counters.has(at) ? translatable('counter') : lanes[at].kind)
-            : `${t('function')} · ${translateCount(tasks, 'task', 'tasks')}`,
+            : `${t('function')} · ${translateCount(tasks, 'call', 'calls')}`,
       };
     }
   }

@@ -64,8 +64,8 @@ it('keeps the lanes of ended requests and its axis until the user clears them, a
   await poll(lanes).toEqual(['POST /visit #1', 'POST /visit #2']);
   await poll(() => timeline.locator('.step-state').textContent()).toContain('visits = seen + 1');
   await workbench.takeScreenshot('debug-requests-1');
-  await timeline.locator('.axes').evaluate((axes) => {
-    const note = (): void => void (axes.querySelector('[aria-pressed=true]')?.textContent !== 'Steps' && axes.classList.add('switched'));
+  await timeline.locator('.corner .axis-choice').evaluate((axes) => {
+    const note = (): void => void (axes.textContent !== 'Axis: steps' && axes.classList.add('switched'));
     new MutationObserver(note).observe(axes, { subtree: true, attributeFilter: ['aria-pressed'] });
   });
 
@@ -74,7 +74,7 @@ it('keeps the lanes of ended requests and its axis until the user clears them, a
   await click('Step Over');
   await waitForStop(2, 11);
   await poll(lanes).toEqual(['POST /visit #1', 'POST /visit #2']);
-  await timeline.locator('.first-findings').waitFor();
+  await timeline.locator('.shown-finding').waitFor();
   await workbench.takeScreenshot('debug-requests-2');
   await click('Continue');
   expect(await responses).toEqual(['1', '1']);
@@ -84,7 +84,7 @@ it('keeps the lanes of ended requests and its axis until the user clears them, a
   await poll(lanes).toEqual(['POST /visit #1', 'POST /visit #2', 'POST /visit #3']);
   await timeline.getByText('Durations leave out pauses').waitFor();
   await workbench.takeScreenshot('debug-requests-3');
-  expect(await timeline.locator('.axes.switched').count()).toBe(0);
+  expect(await timeline.locator('.axis-choice.switched').count()).toBe(0);
   await click('Continue');
   await third;
   await timeline.locator('.debug-bar', { hasText: 'Running in the debugger' }).waitFor();

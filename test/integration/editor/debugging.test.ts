@@ -96,7 +96,7 @@ describe('a debug session', () => {
   it('shows the steps of the paused call and of the one that waits, each below its caller', async () => {
     const rows = async (): Promise<string> => (await timeline.locator('.labels .row').allTextContents()).join('\n');
     await expect.poll(rows).toMatch(/order #1.*\nreserve #1.*\norder #2.*\nreserve #2/);
-    await timeline.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
+    await timeline.getByRole('button', { name: 'Axis: steps' }).waitFor();
     await workbench.takeScreenshot('debug-lanes');
   });
 

@@ -1,5 +1,6 @@
 // The timeline's page on live clusters and runs, in a browser, with the extension in the stand-in for VS Code.
 
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -82,7 +83,7 @@ it('takes a closer look at a live run', async () => {
   const w = openWindow({ onPage, isLive: true, settings: { level: 'watch', heapSnapshot: false } });
   await w.execute('runCurrentFile', w.uri('slow.ts'));
   await shown('.labels .row', 'step');
-  await page.locator('.toolbar').getByRole('button', { name: 'Record More…' }).click();
+  await chooseFromMenu(page, 'Record More…');
   await w.answer('Record More', 'Full detail for');
   await page.locator('.labels .row', { hasText: 'main thread' }).click();
   await shown('.properties', /level watch, sampled to 10\.0 ms, starting at .*; full detail on demand, starting at/);

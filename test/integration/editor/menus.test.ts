@@ -38,7 +38,7 @@ it('the link of a problem runs its command', async () => {
   addStoredRun(workspace, 'wrong');
   await workbench.execute('traceConcurrency.showFindings');
   await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: 'hang never settled' }).getByText('Show in Timeline').click();
-  await workbench.timeline('.first-findings [aria-current=true]:has-text("hang never settled")');
+  await workbench.timeline('.shown-finding[aria-current=true]:has-text("hang never settled")');
 });
 
 it('a walkthrough offers each lab with its picture', async () => {

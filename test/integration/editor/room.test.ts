@@ -1,9 +1,11 @@
 // The timeline on a laptop, below the source and beside the side bar: while a program runs, afterwards, and at a stop.
 
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
+import { openDetails } from '../../support/openDetails.ts';
 import { showOverview } from '../../support/showOverview.ts';
 import { measureRoom } from '../../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
@@ -93,7 +95,6 @@ it('shows the first finding with its line and six functions while the program ru
   await runFile(workbench, 'shop.mjs');
   timeline = await workbench.timeline('.recording');
   await workbench.page.locator('.statusbar-item .codicon-terminal').waitFor();
-  expect(await timeline.locator('.live-tools button:visible').allInnerTexts()).toEqual(['Follow', 'Freeze']);
   await expectPicture('.timeline', 800, 310);
   const cutButtons = await timeline
     .locator(':is(.corner, .segments) button:visible')
@@ -101,7 +102,7 @@ it('shows the first finding with its line and six functions while the program ru
   expect(cutButtons).toEqual([]);
   await showOverview(timeline);
   await expectRoom();
-  await expect.poll(() => buttons()).toEqual(['Stop', 'Restart', 'Record More…', 'Maximize or Restore']);
+  await expect.poll(() => buttons()).toEqual(['Stop', 'Restart']);
   await workbench.takeScreenshot('room-running');
 });
 
@@ -109,33 +110,31 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   rmSync(keepFile);
   await timeline.locator('.status .counts').waitFor();
   await expectRoom();
-  await expect.poll(() => buttons()).toEqual(['Run Again', 'Record More…', 'Find a Failure', 'Maximize or Restore']);
+  expect((await sizeOf('.stage'))[1] / (await sizeOf('.view'))[1]).toBeGreaterThanOrEqual(2 / 3);
+  await expect.poll(() => buttons()).toEqual(['Find a Failure', 'Run Again']);
   await workbench.takeScreenshot('room-ended');
 });
 
-it('has the next step in sight, source code of 100 columns, and as much room for the messages', async () => {
-  const next = await timeline
-    .locator('.toolbar')
-    .getByRole('button', { name: 'Record More…' })
-    .evaluate((button) => button.getBoundingClientRect().bottom - innerHeight);
-  expect(next).toBeLessThanOrEqual(0);
+it('has source code of 100 columns, and as much room for the messages', async () => {
   const line = workbench.page.locator('.part.editor .view-line > span', { hasText: 'import' }).first();
   const columnWidth = await line.evaluate((text) => text.getBoundingClientRect().width / text.textContent.length);
   expect((await workbench.page.locator('.part.editor .editor-scrollable').boundingBox())!.width / columnWidth).toBeGreaterThanOrEqual(100);
   await expectRoomInMessages('room-messages', 900, 290);
 });
 
-it('keeps the zoom, the width of the details and its maximized size for the next run', async ({ onTestFinished }) => {
+it('keeps the zoom, the height of the details and its maximized size for the next run', async ({ onTestFinished }) => {
   const before = await sizeOf('.view');
-  await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
+  await chooseFromMenu(timeline, 'Maximize or Restore');
   onTestFinished(async () => {
     rmSync(keepFile, { force: true });
-    await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowRight');
-    await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
+    await timeline.getByRole('separator', { name: 'Panel height' }).press('ArrowDown');
+    await timeline.getByRole('button', { name: 'Close the details' }).click();
+    await chooseFromMenu(timeline, 'Maximize or Restore');
     await poll(() => sizeOf('.view')).toEqual(before);
   });
   await expectPicture('.timeline', 600, 600);
-  await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
+  await openDetails(timeline);
+  await timeline.getByRole('separator', { name: 'Panel height' }).press('ArrowUp');
   const startMs = performance.now();
   await runAgain();
   const zoomedRunMs = performance.now() - startMs;

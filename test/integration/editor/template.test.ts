@@ -126,7 +126,7 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
     await waitFor(() => existsSync(join(workspace, id, 'package-lock.json')), 'the installation', 3 * timeoutMs);
     const timeline = await endedRun(id);
     await timeline.locator('.views [aria-pressed=true]', { hasText: view }).waitFor();
-    await timeline.locator('.finding-lines :is(strong, .covering)').first().waitFor();
+    await timeline.locator('.finding-lines :is(strong, .text)').first().waitFor();
     await workbench.takeScreenshot(`template-${id}`);
     expect(await timeline.locator('.status').textContent()).toContain('ended normally');
     expect((await listProblems()).filter((text) => !text.includes(`· ${id}: `))).toEqual([]);

@@ -1,5 +1,6 @@
 // The everyday loop in VS Code, on a server with tests: run, send a request, edit, restart, run the tests, and mend a finding.
 
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
@@ -79,12 +80,12 @@ it('starts the server with the run button, and finds the race of a request', asy
   await workbench.runs();
   await clickRunButton();
   expect(await request()).toBe('left: 9');
-  timeline = await workbench.timeline('.first-findings:has-text("stock.books")');
+  timeline = await workbench.timeline('.shown-finding:has-text("stock.books")');
   await workbench.takeScreenshot('loop-running');
 });
 
 it('reveals the line of the finding, and leaves the focus in the timeline', async () => {
-  await timeline.locator('.first-findings .covering', { hasText: 'stock.books' }).click();
+  await timeline.locator('.shown-finding .text', { hasText: 'stock.books' }).click();
   await workbench.page.locator('.tab.active', { hasText: 'stock.js' }).waitFor();
   expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
   await workbench.takeScreenshot('loop-finding');
@@ -123,7 +124,7 @@ it('runs a test file under Vitest with the run button, and reveals the line of a
   await workbench.takeScreenshot('loop-tests');
 
   await workbench.open('server.js');
-  await timeline.locator('.first-findings .covering', { hasText: 'reserves two books at once' }).click();
+  await timeline.locator('.shown-finding .text', { hasText: 'reserves two books at once' }).click();
   await workbench.page.locator('.tab.active', { hasText: 'stock.test.js' }).waitFor();
 });
 
@@ -131,7 +132,7 @@ it('says after Run Again that the mended findings are gone, selects the new run,
   await edit('stock.js', 'books - 1', 'stock.books - 1');
   await timeline.getByRole('button', { name: 'Run Again', exact: true }).click();
   await nextTimeline('.status .outcome:has-text("ended normally")');
-  const line = timeline.locator('.since-last-run', { hasText: /gone: .*test-failed/ });
+  const line = timeline.locator('.since-last-run', { hasText: /gone: .*error in/ });
   await line.waitFor();
   await poll(problems).toEqual([]);
 
@@ -168,7 +169,7 @@ it('shows no check mark for a deadlock with the exit code 0', async () => {
 });
 
 it('records variables after Enter in Record More…, where they are highlighted', async () => {
-  await timeline.getByRole('button', { name: 'Record More…' }).first().click();
+  await chooseFromMenu(timeline, 'Record More…');
   await workbench.page.locator('.quick-input-list .monaco-list-row').first().waitFor();
   await workbench.page.keyboard.press('ArrowDown');
   await workbench.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: 'Variables' }).waitFor();

@@ -84,8 +84,8 @@ it('axe-core finds nothing serious in the swim-lanes, which stay when a finding 
 it('axe-core finds nothing serious in a wide and low view, with closed and with open details', async () => {
   ({ page } = await fixture.openSample({ viewport: { width: 1090, height: 440 } }));
   await page.evaluate(axe.source);
-  await page.locator('.first-findings .covering').first().click();
-  await page.locator('.first-findings [aria-current]').waitFor();
+  await page.locator('.shown-finding .text').first().click();
+  await page.locator('.shown-finding[aria-current]').waitFor();
   expect(await findViolations()).toEqual([]);
   await page.keyboard.press('v');
   await page.locator('.current-finding').waitFor();

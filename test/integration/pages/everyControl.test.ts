@@ -25,7 +25,7 @@ function chooseControl(clicked) {
   const isUsable = (control) =>
     control.checkVisibility({ visibilityProperty: true }) && !control.matches(':disabled, [aria-disabled=true]');
   const rankOf = (control) =>
-    ['[role=tab], .details-opener', 'header *', 'header .segments *'].findLastIndex((each) => control.matches(each));
+    ['[role=tab], .details-tools *', 'header *', 'header .segments *'].findLastIndex((each) => control.matches(each));
   const popup = [...document.querySelectorAll('dialog, [role=menu], [popover]')].find((each) => each.checkVisibility());
   const controls = [...(popup ?? document).querySelectorAll('button, a[href], summary, [role=button], [role=tab], [role^=menuitem]')];
   const open = controls.filter((control) => isUsable(control) && !isChosen(control) && !clicked.includes(nameOf(control)));

@@ -6,7 +6,7 @@ import { captureArrangement, inheritedMessages } from '../../../webview/start/ar
 const viewOf = (title: string, arrangement?: object, chosenView: string | null = null) => ({
   context: { host: { arrangement }, store: { get: () => ({ chosenView }) }, navigation: { canRestore: () => false } },
   frame: { element: { style: {} } },
-  panels: { side: { bar: { capture: () => ({ wideAndLow: false, other: true }) } } },
+  panels: { side: { bar: { capture: () => null } } },
   trace: { overview: { title } },
 });
 

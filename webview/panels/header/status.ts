@@ -1,4 +1,4 @@
-// The status of the run: one line for the header, a notice about missing data for the footer, and a dialog with both in full.
+// The status of the run: one line for the header, a notice about missing data, and a dialog with both in full.
 
 import type { RunExcerpt } from '../../../src/model/contract/launch.ts';
 import { runDuration } from '../../../src/model/trace/excerpt.ts';

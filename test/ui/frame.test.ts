@@ -1,10 +1,11 @@
-// A view of the size of VS Code's panel: findings above the lanes, details below them, and the two switches.
+// The frame around the picture, at the size of VS Code's panel: the header, the line of findings, and the tabs.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { record } from '../e2e/support/record.ts';
+import { chooseAxis } from '../support/pageMenus.ts';
 import { showOverview } from '../support/showOverview.ts';
 import { createUiFixture, themeColor, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
 
@@ -14,13 +15,13 @@ let page: Page;
 beforeAll(async () => {
   fixture = await createUiFixture();
   ({ page } = await fixture.openSample({ viewport }));
-  await page.locator('.first-findings').waitFor();
+  await page.locator('.shown-finding').waitFor();
   await showOverview(page);
 });
 afterAll(() => fixture.stop());
 
 const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
-const pressed = () => expect.poll(() => page.locator('.toolbar .segments [aria-pressed=true]').allInnerTexts(), { timeout: timeoutMs });
+const pressed = () => expect.poll(() => page.locator('.views [aria-pressed=true], .axis-choice:visible').allInnerTexts(), { timeout: timeoutMs });
 const choose = (name: string) => page.locator('.toolbar').getByRole('button', { name, exact: true }).click();
 
 async function openProgram(name: string, source: string): Promise<Page> {
@@ -30,36 +31,64 @@ async function openProgram(name: string, source: string): Promise<Page> {
   return (await fixture.openTrace(trace, { viewport })).page;
 }
 
-it('findings are lines above the lanes, which have the whole width and most of the height', async () => {
-  expect(await page.locator('.first-findings [data-link=source]').allInnerTexts()).toEqual(['crawler.ts:84', 'api.ts:18', 'crawler.ts:78']);
-  const [lines, lanes] = [await boxOf('.finding-lines'), await boxOf('.lanes')];
-  expect(lines.y + lines.height).toBeLessThan(lanes.y);
-  expect(lanes.width).toBe(viewport.width);
-  // The bound is for two findings, and the sample has a third.
-  const thirdLine = await boxOf('.first-findings li >> nth=2');
-  expect((lanes.height + thirdLine.height) / viewport.height).toBeGreaterThan(0.65);
+it('the picture of each view has two thirds of a low panel, and the tabs are in sight', async ({ onTestFinished }) => {
+  onTestFinished(() => page.setViewportSize(viewport));
+  await page.setViewportSize({ width: 1280, height: 300 });
+  for (const view of ['Messages', 'Lanes', 'Overview']) {
+    await choose(view);
+    await pressed().toContain(view);
+    expect((await boxOf('.stage:visible')).height).toBeGreaterThanOrEqual(200);
+    expect(await page.getByRole('tab').count()).toBe(3);
+  }
 });
 
-it('a warning and an information have their own colors, in their lines and on their flags', async () => {
+it('findings take one line, whose arrows lead to the others and move no lane', async () => {
+  const { y } = await boxOf('.lanes');
+  for (const [name, place, count] of [
+    ['Next finding', 'api.ts:18', '2 of 3'],
+    ['Next finding', 'crawler.ts:78', '3 of 3'],
+    ['Next finding', 'crawler.ts:84', '1 of 3'],
+  ]) {
+    await page.getByRole('button', { name }).click();
+    await page.locator('.shown-finding[aria-current]', { hasText: place }).waitFor();
+    expect([await page.locator('.finding-arrows').innerText(), (await boxOf('.lanes')).y]).toEqual([count, y]);
+  }
+  await page.keyboard.press('Escape');
+});
+
+it('the minimap is there only while the view is zoomed, or beside the tab Time', async () => {
+  const minimap = page.locator('.minimap');
+  await page.locator('.timeline').press('0');
+  await minimap.waitFor({ state: 'hidden' });
+  await page.getByRole('tab', { name: 'Time' }).click();
+  await minimap.waitFor();
+  await page.getByRole('button', { name: 'Close the details' }).click();
+  await minimap.waitFor({ state: 'hidden' });
+  await page.locator('.timeline').press('w');
+  await minimap.waitFor();
+  await page.locator('.timeline').press('0');
+});
+
+it('a warning and an information have their own colors, in their list and on their flags', async () => {
   const colors = [await themeColor(page, 'warning'), await themeColor(page, 'link')].map((color) => `rgb(${color.join(', ')})`);
-  for (const place of ['.first-findings', '.flags']) {
+  for (const place of ['.findings', '.flags']) {
     const numbers = page.locator(`${place} .finding-number`);
     expect([...new Set(await numbers.evaluateAll((all) => all.map((each) => getComputedStyle(each).borderColor)))]).toEqual(colors);
   }
 });
 
 it('a click on a finding selects it and moves no lane, and its details open below the lanes at full width', async () => {
-  const before = await boxOf('.lanes');
+  const { y } = await boxOf('.lanes');
   await page.getByRole('button', { name: '1. Warning: watchForChanges' }).click();
-  await page.locator('.first-findings [aria-current]', { hasText: 'watchForChanges' }).waitFor();
+  await page.locator('.shown-finding[aria-current]', { hasText: 'watchForChanges' }).waitFor();
   await page.locator('.details-summary', { hasText: /^Check the code that must call resolve/ }).waitFor();
-  expect(await boxOf('.lanes')).toEqual(before);
+  expect(await boxOf('.lanes')).toMatchObject({ y });
 
-  await page.getByRole('button', { name: 'Details', expanded: false }).press('Enter');
+  await page.getByRole('button', { name: 'Explain' }).click();
   await page.locator('.current-finding', { hasText: 'watchForChanges' }).waitFor();
   expect(await boxOf('.panel')).toMatchObject({ x: 0, width: viewport.width });
   await page.locator('.panel').press('v');
-  await page.getByRole('button', { name: 'Details', expanded: false }).and(page.locator(':focus')).waitFor();
+  await page.getByRole('tab', { name: 'Selection' }).and(page.locator(':focus')).waitFor();
   await page.keyboard.press('Escape');
 });
 
@@ -88,24 +117,16 @@ it('the details of a message start with its ends and its clock, without scrollin
   for (const key of ['v', 'Escape', 'Escape']) await page.locator('.timeline').press(key);
 });
 
-it('a tall view has its details beside the lanes, although they were closed in the low one', async () => {
-  await page.setViewportSize({ width: 1090, height: 800 });
-  await page.locator('.panel .findings').waitFor();
-  expect(await page.locator('.finding-lines').isVisible()).toBe(false);
-  await page.setViewportSize(viewport);
-  await page.locator('.panel').waitFor({ state: 'hidden' });
-});
-
-it('one switch chooses among the three views, and one the axis of each', async () => {
-  await pressed().toEqual(['Overview', 'Time']);
+it('one switch chooses among the three views, and the axis of each has its own choice', async () => {
+  await pressed().toEqual(['Overview', 'Axis: time']);
   await choose('Messages');
-  await pressed().toEqual(['Messages', 'Steps']);
-  await choose('Time');
-  await pressed().toEqual(['Messages', 'Time']);
+  await pressed().toEqual(['Messages', 'Axis: steps']);
+  await chooseAxis(page, 'Time');
+  await pressed().toEqual(['Messages', 'Axis: time']);
   await choose('Lanes');
   await pressed().toContain('Lanes');
   await choose('Overview');
-  await pressed().toEqual(['Overview', 'Time']);
+  await pressed().toEqual(['Overview', 'Axis: time']);
 });
 
 it('a run without findings has its verdict above the lanes, and its time below them', async () => {
@@ -130,7 +151,7 @@ it.each([
   const lines = server.locator('.finding-lines');
   await lines.getByRole('button', { name: '1 of 10 requests failed' }).click();
   expect((await lines.textContent()).match(/requests failed/g)).toHaveLength(1);
-  expect(await lines.textContent()).toMatch(/GET \/\S+ · HTTP 503/);
+  expect(await lines.locator('.failed-requests').getAttribute('title')).toMatch(/GET \/\S+ · HTTP 503/);
   await server.locator('.table-note', { hasText: /^1 of / }).waitFor();
 });
 
@@ -140,8 +161,7 @@ it('further findings are one click away, and similar names keep their ends', asy
     'many.mjs',
     names.map((name) => `async function ${name}() {\n  await new Promise(() => {});\n}\n${name}();`).join('\n'),
   );
-  await many.getByRole('button', { name: '2 more' }).click();
-  await many.locator('.panel:focus').waitFor();
+  await many.getByRole('tab', { name: 'Findings' }).click();
   expect(await many.locator('.panel .findings > li').count()).toBe(5);
   await waitForPaint(many);
   const parts = many.locator('.labels .row', { hasText: 'Invoices' }).locator('.member > span');
@@ -157,9 +177,8 @@ it('the name and the outcome are whole beside the commands of the editor, and an
     'library-server.mjs',
     'const a = (async () => { await null; await b; })();\nconst b = (async () => { await null; await a; })();\nawait a;',
   );
-  await stuck.locator('.first-findings').waitFor();
+  await stuck.locator('.shown-finding').waitFor();
   await stuck.locator('.host-tools').evaluate((tools: HTMLElement) => {
-    tools.hidden = false;
     for (const each of tools.querySelectorAll('button')) each.hidden = each.ariaLabel === 'Stop' || each.ariaLabel === 'Restart';
   });
   const cut = await stuck
@@ -181,7 +200,16 @@ await main();`;
   writeFileSync(file, source);
   const { trace } = await record([file], { node: process.execPath });
   const slow = (await fixture.openTrace(trace, { viewport, opensOnFinding: true })).page;
-  await slow.locator('.first-findings', { hasText: 'one after another' }).waitFor();
+  await slow.locator('.finding-arrows', { hasText: '1 finding' }).waitFor();
   expect(await slow.locator('.verdict-line strong').innerText()).toMatch(/^[\d.]+\ss, /);
-  await slow.getByRole('button', { name: 'Time', exact: true, pressed: true }).waitFor();
+  await slow.getByRole('button', { name: 'Axis: time' }).waitFor();
+});
+
+it('the header says how many tests have passed and failed', async () => {
+  const tests = await openProgram(
+    'sums.test.mjs',
+    `import test from 'node:test';
+    for (const name of ['a', 'b', 'c']) test(name, () => { if (name === 'b') throw new Error('wrong'); });`,
+  );
+  await tests.locator('.status', { hasText: 'tests: 2 passed, 1 failed' }).waitFor();
 });
