@@ -50,7 +50,7 @@ async function forEachDialog(page: Page, check: () => Promise<void>): Promise<vo
 function findOverflowing(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const parts = [
-      ...document.querySelectorAll('.toolbar, .toolbar button, .overview, .panel, .status, .footer, .view, dialog[open], dialog[open] *'),
+      ...document.querySelectorAll('.toolbar, .toolbar button, .overview, .panel, .status, .finding-line > *, .tabs, .view, dialog[open], dialog[open] *'),
     ];
     const wide = parts.filter((part) => part.getBoundingClientRect().right > innerWidth + 0.5);
     return [
@@ -86,9 +86,9 @@ describe('translated timeline', () => {
 
   it.each(['es', ...onlyThorough('pt-br')])('fits into narrow and wide windows in %s', async (language) => {
     const page = await openRunPage(fixture, sampleRun, { language, texts: readTexts(language) });
-    expect(await page.locator('.status').innerText()).toContain('2.063');
-    // The buttons for live traces need space too.
-    await page.locator('.live-tools').evaluate((tools) => tools.removeAttribute('hidden'));
+    expect(await page.locator('.status').innerText()).toContain('1,75');
+    // The buttons of the editor need space too.
+    await page.locator('.host-tools > :nth-child(even)').evaluateAll((all) => all.map((each) => each.removeAttribute('hidden')));
     for (const width of [1501, 1100, 900, 481, 320]) {
       await page.setViewportSize({ width, height: 640 });
       expect(await findOverflowing(page), `at ${width}`).toEqual([]);

@@ -67,10 +67,10 @@ it('keys find an event and follow its causes, and a screen reader hears each', a
 
 it('the selection stays in real time, without a name, and on the way to the timeline and back', async () => {
   await page.keyboard.press('Shift+R');
-  await page.locator('[aria-pressed=true]', { hasText: 'Time' }).waitFor();
+  await page.getByRole('button', { name: 'Axis: time' }).waitFor();
   await openTab('Messages');
   await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
-  await openTab('Events');
+  await openTab('Selection');
   await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t4\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
   await page.keyboard.press('t');
   await page.keyboard.press('v');
@@ -92,10 +92,10 @@ it('a link opens the same view: its axis, its hidden names and its selection', a
   await page.goto(link);
   await openDetails(page, 'messages');
   await headline().toBe('a came back');
-  await page.locator('[aria-pressed=true]', { hasText: 'Time' }).waitFor();
+  await page.getByRole('button', { name: 'Axis: time' }).waitFor();
   await openTab('Messages');
   expect(await page.getByRole('checkbox', { name: 'heartbeat' }).isChecked()).toBe(false);
-  await openTab('Events');
+  await openTab('Selection');
 });
 
 it('the pointer reaches the diagram: a click beside all events clears the selection', async () => {
@@ -144,7 +144,7 @@ it('a wheel that counts in pages pans by more than a few pixels', async () => {
 });
 
 async function changePanel(): Promise<void> {
-  const toggle = page.locator('[aria-pressed]', { hasText: 'Steps' });
+  const toggle = page.locator('.messages [data-axis=logical]');
   const before = await toggle.getAttribute('aria-pressed');
   await page.keyboard.press('Shift+R');
   await expect.poll(() => toggle.getAttribute('aria-pressed'), patient).not.toBe(before);
@@ -230,12 +230,12 @@ if (isThorough)
     const texts = JSON.parse(readFileSync(`l10n/bundle.l10n.${language}.json`, 'utf8'));
     const translated = await openRunPage(fixture, readRecordedRun(trace), { language, texts });
     await translated.setViewportSize({ width: 360, height: 640 });
-    await translated.getByRole('button', { name: texts['Steps'] }).waitFor();
+    await translated.getByRole('button', { name: texts['Axis: steps'] }).waitFor();
     const ends = await translated.locator('.messages button').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().right));
     expect(Math.max(...ends)).toBeLessThanOrEqual(360);
   });
 
-it('the side pane lists the changes of state, and shows the options for the values that are ticked', async () => {
+it('the panel lists the changes of state, and shows the options for the values that are ticked', async () => {
   const ended = await record(['peers.ts', 'variable', 'data'], { node: process.execPath, cwd: resolve('test/programs/nodes/spelled') });
   const { page: own } = await fixture.openTrace(ended.trace, { viewport: { width: 1200, height: 700 } });
   await openDetails(own, 'messages');

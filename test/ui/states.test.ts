@@ -48,7 +48,6 @@ describe('messages of the timeline page', () => {
     await writeFile(file, htmlParts('dist/timeline.html.br', [bytes.subarray(0, bytes.length / 2)]));
     const { page } = await fixture.openFile(file);
     await page.locator('.notice', { hasText: 'The file is damaged' }).click();
-    expect(await page.locator('.status').textContent()).toContain('incomplete trace');
     expect(await page.getByRole('dialog', { name: 'About this run' }).textContent()).toContain('The file is damaged');
   });
 

@@ -150,8 +150,8 @@ it('hands the width of the details over without waiting for a timer', async ({ o
     };
   });
   onTestFinished(() => resumeTimers.evaluate((resume) => resume()));
-  const separator = page.getByRole('separator', { name: 'Panel width' });
-  await separator.press('ArrowLeft');
+  const separator = page.getByRole('separator', { name: 'Panel height' });
+  await separator.press('ArrowUp');
   const sizes = await page
     .locator('.view')
     .first()
