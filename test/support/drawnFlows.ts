@@ -87,7 +87,7 @@ function write(records, drawn: Drawn, activity: number, key: string): void {
 }
 
 /** `laterJobs`: those of a second worker. Each process ends a second after its last activity has started. */
-function segmentsOfFlows(
+export function segmentsOfFlows(
   requests: readonly Drawn[],
   jobs: readonly Drawn[],
   key: 'idKey' | 'payloadKey' = 'idKey',

@@ -232,21 +232,17 @@ it('Record More… replaces the level of the settings by full detail', async () 
   expect((await w.nextRun()).args).toEqual(['--level', 'full', 'two words.ts']);
 });
 
-it('Record More… takes the highlighted item if nothing is ticked, and runs nothing without one', async () => {
+it.for([
+  [null, '--variables'],
+  ['CPU samples', '--profile'],
+])('Record More… takes the highlighted item if nothing is ticked, and else Variables: %s', async ([highlighted, option]) => {
   const w = openWindow({ settings: quiet });
-  const trace = w.uri(addStoredRun(w.folder, 'words'));
-  async function pressEnter(isFirstHighlighted: boolean) {
-    const done = w.execute('runAgainWith', trace);
-    await w.answer('may come from another machine', 'Run');
-    const list = await w.prompt('Record More: two words.ts');
-    if (isFirstHighlighted) list.onDidSelectItem(list.items[0]);
-    list.answer([]);
-    await done;
-  }
-  await pressEnter(false);
-  expect(w.vscode.window.terminals).toEqual([]);
-  await pressEnter(true);
-  expect((await w.nextRun()).args).toEqual(['--variables', 'two words.ts']);
+  void w.execute('runAgainWith', w.uri(addStoredRun(w.folder, 'words')));
+  await w.answer('may come from another machine', 'Run');
+  const list = await w.prompt('Record More: two words.ts');
+  if (highlighted !== null) list.onDidSelectItem(list.items.find(({ label }) => label === highlighted));
+  list.answer([]);
+  expect((await w.nextRun()).args).toEqual([option, 'two words.ts']);
 });
 
 it('Record More… turns off the only choice when its tick is removed', async () => {

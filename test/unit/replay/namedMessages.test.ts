@@ -77,12 +77,12 @@ it('a read stands for its last message with a name', () => {
   expect(plainText(eventPhrases(new TraceIndex(trace), trace.messages.receive[0]))).toBe('the message vote from app.ts arrived');
 });
 
-it('who talked to whom has a restarted node once, and the most frequent names', () => {
+it('who talked to whom has a restarted node once, and the names that recur', () => {
   const trace = replay(manifest, [sender(['a', 'b', 'b']), receiver([10]), receiver([20], 2, 10)]);
   const { nodes, names } = createTraffic(trace)({ fromNs: 0, toNs: 1e9 });
   expect(trace.threads[2].node?.predecessor).toBe(1);
   expect(nodes.map(({ name }) => name).filter((name) => name.startsWith('voter'))).toEqual(['voter']);
-  expect(names.map(({ name, count }) => name + count)).toEqual(['b2', 'a1']);
+  expect(names.map(({ name, count }) => name + count)).toEqual(['b2']);
 });
 
 it('a comparison tells them by name, however they were read, unless a run has no names', () => {
