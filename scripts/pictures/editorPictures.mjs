@@ -1,10 +1,10 @@
 // The pictures of VS Code with the packaged extension, each in a new window on the sample programs.
 
-import { chooseFromMenu } from '../../test/support/pageMenus.ts';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openDetails } from '../../test/support/openDetails.ts';
 import { toggleBreakpoint } from '../../test/support/vscode/debugging.ts';
 import { packExtension } from '../../test/support/vscode/packedExtension.ts';
 import { continueToWrongTotal, reverseToLastWrite } from '../../test/support/vscode/shopRace.ts';
@@ -81,7 +81,7 @@ async function watchDeadlock(workbench, folder) {
   await workbench.command('Trace Concurrency: Run Current File');
   await workbench.timeline();
   while (!execFileSync(process.execPath, ['client.mjs'], { cwd: folder, encoding: 'utf8' }).includes('TimeoutError'));
-  await pressKeys(await workbench.timeline(':is(.shown-finding, .findings):visible >> nth=0'), 'n');
+  await pressKeys(await workbench.timeline('.shown-finding'), 'n');
   await scrollTo(workbench, 18);
 }
 
@@ -90,7 +90,8 @@ async function askAboutTotal(workbench) {
   await workbench.open('orders.ts');
   await workbench.execute('workbench.action.closeSidebar', 'workbench.action.newGroupRight');
   await workbench.open('shop.ctrace');
-  const timeline = await workbench.timeline('.symptoms');
+  const timeline = await workbench.timeline('.shown-finding');
+  await openDetails(timeline);
   await selectMatch(timeline, 'placeOrder "id: 12"', 0);
   await timeline.getByRole('button', { name: 'return 1500' }).click();
   await timeline.locator('.origins').waitFor();

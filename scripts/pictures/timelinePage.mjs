@@ -49,7 +49,7 @@ function viewOf(trace, isShown) {
 export async function selectMatch(timeline, query, ordinal) {
   await timeline.getByRole('combobox').fill(query);
   await timeline.getByRole('option').nth(ordinal).click();
-  await timeline.locator('[data-page=selection]').waitFor();
+  await timeline.getByRole('tab', { name: 'Selection' }).click();
   await timeline.getByRole('button', { name: 'Clear the filter' }).click();
   await pressKeys(timeline, 'f', 's', 's');
 }

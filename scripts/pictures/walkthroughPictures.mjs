@@ -1,17 +1,19 @@
 // The pictures of the walkthrough that come from the browser.
 
+import { openDetails } from '../../test/support/openDetails.ts';
 import { recordSample, recordSmallSample, recordTutorial } from './recordings.mjs';
 import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
 /** VS Code shrinks a picture to the room beside the steps, where the text of a wider one can't be read. */
 export const walkthroughSize = { width: 560, height: 540 };
 
-/** The three steps of the race need this width. In a lower view, the details would be closed. */
+/** The three steps of the race need this width. */
 const raceSize = { width: 780, height: 600 };
 
 /** As if the user had dragged the border of the details up. */
-function enlargeDetails(page) {
-  return page.locator('.panel:visible').evaluate((panel) => panel.style.setProperty('--panel-height', '300px'));
+async function enlargeDetails(page) {
+  await openDetails(page);
+  await page.locator('.panel:visible').evaluate((panel) => panel.style.setProperty('--panel-height', '300px'));
 }
 
 async function showSteps(browser) {
@@ -20,9 +22,7 @@ async function showSteps(browser) {
 }
 
 async function showSample(browser) {
-  const page = await openTimeline(browser, recordSample(), walkthroughSize);
-  await pressKeys(page, 'v');
-  return takeScreenshot(page);
+  return takeScreenshot(await openTimeline(browser, recordSample(), walkthroughSize));
 }
 
 async function showDeadlock(browser) {

@@ -9,7 +9,7 @@ import type { TraceLevel } from '../model/contract/levels.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { formatCount, formatQuantity } from '../text/format.ts';
-import { t, translateCount } from '../text/translate.ts';
+import { t } from '../text/translate.ts';
 import { endingOf } from './ending.ts';
 import { describeExtent, extentOf, mayNeedInclude } from './extent.ts';
 import { describeLostSamples } from './lostSamples.ts';
@@ -90,7 +90,7 @@ export function isWhole(trace: Trace): boolean {
 }
 
 export function describeNoFindings(trace: Trace): string {
-  const { header, tasks } = trace;
+  const { header } = trace;
   const extent = extentOf(trace);
   if (extent !== 'checked') return describeExtent(extent, header);
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
@@ -99,7 +99,7 @@ export function describeNoFindings(trace: Trace): string {
   const hasGaps = !traceHas(trace, 'no gaps') || header.gaps.length > 0 || hasUnseenSockets(trace);
   if (hasGaps || describeCutSearches(trace).length > 0) return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
-  return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
+  return t('No problems found');
 }
 
 /** Adds the threads that lack full detail, unless all do. Rules that need it have skipped them. */

@@ -1,9 +1,9 @@
 // The table of operations in the dialog Compare Traces of an exported page.
 
-import { chooseFromMenu } from '../support/pageMenus.ts';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { library } from '../support/libraryRuns.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 import { openRunPage } from './support/openRunPage.ts';
 

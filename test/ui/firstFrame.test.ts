@@ -1,6 +1,5 @@
 // The first frame of an exported page, while its worker has not answered yet.
 
-import { chooseFromMenu } from '../support/pageMenus.ts';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,6 +7,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { standalonePage } from '../../src/cli/output/htmlExport.ts';
 import { viewElement } from '../../src/protocol/pageElements.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { byEffort } from '../support/thorough.ts';
 import {
   createUiFixture,
@@ -93,7 +93,7 @@ it.each(
 });
 
 it('clicks and keys during the first frame act on what it shows', async () => {
-  const page = await openHeld({ permissions: ['clipboard-read', 'clipboard-write'] });
+  const page = await openHeld({ viewport: { width: 1400, height: 1300 }, permissions: ['clipboard-read', 'clipboard-write'] });
   clicked = page;
   const timeline = page.locator('.timeline');
   await timeline.click({ position: { x: (await timeline.boundingBox())!.width / 2, y: await middleOf(page, 'watchForChanges') } });

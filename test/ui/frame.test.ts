@@ -21,7 +21,8 @@ beforeAll(async () => {
 afterAll(() => fixture.stop());
 
 const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
-const pressed = () => expect.poll(() => page.locator('.views [aria-pressed=true], .axis-choice:visible').allInnerTexts(), { timeout: timeoutMs });
+const pressed = () =>
+  expect.poll(() => page.locator('.views [aria-pressed=true], .axis-choice:visible').allInnerTexts(), { timeout: timeoutMs });
 const choose = (name: string) => page.locator('.toolbar').getByRole('button', { name, exact: true }).click();
 
 async function openProgram(name: string, source: string): Promise<Page> {

@@ -27,6 +27,7 @@ describe('lanes', () => {
   beforeAll(async () => {
     fixture = await createUiFixture();
     ({ page } = await fixture.openSample({ viewport: { width: 1400, height: 1300 } }));
+    await page.getByRole('button', { name: 'Close the details' }).click();
   });
   afterEach(async () => {
     await page.setViewportSize({ width: 1400, height: 1300 });

@@ -50,7 +50,9 @@ async function forEachDialog(page: Page, check: () => Promise<void>): Promise<vo
 function findOverflowing(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const parts = [
-      ...document.querySelectorAll('.toolbar, .toolbar button, .overview, .panel, .status, .finding-line > *, .tabs, .view, dialog[open], dialog[open] *'),
+      ...document.querySelectorAll(
+        '.toolbar, .toolbar button, .overview, .panel, .status, .finding-line > *, .tabs, .view, dialog[open], dialog[open] *',
+      ),
     ];
     const wide = parts.filter((part) => part.getBoundingClientRect().right > innerWidth + 0.5);
     return [

@@ -17,7 +17,7 @@ it('an entry has its history, and the list can follow the pointer or the selecti
   await left.getByText('History', { exact: true }).click();
   await expect.poll(() => left.innerText()).toContain('listener number 32 was added, in lookup');
   await left.getByRole('button', { name: 'Show for the time under the pointer' }).click();
-  await page.locator('canvas').last().hover();
+  await page.locator('.timeline').hover();
   await page
     .getByRole('region', { name: /^Waiting or open at \d/ })
     .getByRole('button', { name: 'Show for the end' })

@@ -45,7 +45,7 @@ describe('live timeline', () => {
     end();
     await page.locator('.status .recording').waitFor({ state: 'hidden' });
     await waitForPaint(page);
-    expect(await page.locator('.status .counts').textContent()).toContain('2 threads');
+    expect(await page.locator('.status .counts').textContent()).toMatch(/^[\d.]+\sm?s$/);
     expect(await page.locator('[data-command=follow]').getAttribute('hidden')).toBe('');
     await page.getByRole('button', { name: 'hang never settled' }).first().waitFor();
     await takeScreenshot(page, '3-ended');

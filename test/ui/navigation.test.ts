@@ -147,9 +147,9 @@ describe('navigation', () => {
     for (let i = 0; i < 4; i++) await page.keyboard.press('w');
     await waitForPaint(page);
     const box = (await page.locator('.minimap .window').boundingBox())!;
-    await page.mouse.move(box.x + box.width / 2, box.y + 20);
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
     await page.mouse.down();
-    await page.mouse.move(box.x + box.width / 2 + 150, box.y + 20, { steps: 3 });
+    await page.mouse.move(box.x + box.width / 2 + 150, box.y + box.height / 2, { steps: 3 });
     await page.mouse.up();
     await waitForPaint(page);
     const moved = (await page.locator('.minimap .window').boundingBox())!;
@@ -161,9 +161,9 @@ describe('navigation', () => {
     for (let i = 0; i < 4; i++) await page.keyboard.press('w');
     await waitForPaint(page);
     const box = (await page.locator('.minimap .window').boundingBox())!;
-    await page.mouse.move(box.x + box.width + 1, box.y + 20);
+    await page.mouse.move(box.x + box.width + 1, box.y + box.height / 2);
     await page.mouse.down();
-    await page.mouse.move(box.x + box.width + 101, box.y + 20, { steps: 3 });
+    await page.mouse.move(box.x + box.width + 101, box.y + box.height / 2, { steps: 3 });
     await page.mouse.up();
     await waitForPaint(page);
     const wider = (await page.locator('.minimap .window').boundingBox())!;

@@ -161,6 +161,8 @@ describe('selection', () => {
 
   it('Tab reaches the minimap, lanes, timeline, tree of events and panel', async () => {
     const stops: string[] = [];
+    await page.locator('.timeline').press('w');
+    await page.locator('.minimap').waitFor();
     await page.getByRole('combobox').focus();
     while (stops.length < 40 && !stops.includes('ASIDE')) {
       await press('Tab');

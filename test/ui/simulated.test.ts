@@ -102,6 +102,8 @@ it('a message can have only the faults of its transport, and none once it is los
 
 it('the HTML file opens on the failure, lists all faults as links, and offers no new run', async () => {
   const { page, pageErrors } = await fixture.openTrace(failing, { viewport: { width: 900, height: 500 } });
+  await page.locator('.messages .details-summary', { hasText: verdict }).waitFor();
+  await page.getByRole('tab', { name: 'Findings' }).click();
   await expect.poll(() => page.locator('.headline:visible').innerText(), { timeout: timeoutMs }).toBe(verdict);
   expect(await page.locator('.outcome.failed').innerText()).toBe('simulated: invariant violated');
   expect(await page.locator('.outcome').evaluate((each) => each.getBoundingClientRect().width)).toBeGreaterThan(150);

@@ -137,7 +137,7 @@ it('the list of results says how many it omits, and selects one by arrow keys or
   await page.getByText(/^Showing the first 50 of/).waitFor();
   await page.getByRole('combobox').fill('kind:task fetchPage');
   await page.getByText(/^Showing the first 50 of/).waitFor({ state: 'hidden' });
-  await page.getByRole('option', { name: 'fetchPage #3 task' }).click();
+  await page.getByRole('option', { name: 'fetchPage #3 call' }).click();
   await eventually(selected).toEqual(['fetchPage #3']);
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
   await eventually(selected).toEqual(['fetchPage #4']);

@@ -1,9 +1,9 @@
 // The swim-lanes in logical time on the page: stepping, the panel of a step, and the lanes of a race.
 
-import { chooseAxis } from '../support/pageMenus.ts';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { chooseAxis } from '../support/pageMenus.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
 

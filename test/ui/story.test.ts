@@ -39,7 +39,7 @@ function pathColor(fraction: number): Promise<Color> {
 }
 
 it('a finding leads to its evidence and back by keyboard, and keeps its line and advice in sight', async () => {
-  const item = page.getByRole('button', { name: '1. Warning: watchForChanges never settled' });
+  const item = page.locator('.panel').getByRole('button', { name: '1. Warning: watchForChanges never settled' });
   await item.press('Enter');
   await waitForCard(/never settled.*crawler\.ts:84 Check the code that must call resolve or reject/);
   expect((await page.locator('.panel').innerText()).match(/never settled: it was/g)).toHaveLength(1);
@@ -58,7 +58,7 @@ it('the selected tab controls the page that is shown', async () => {
 });
 
 it('the arrow keys change the tab and keep the selection, whose finding leads back to it', async () => {
-  const item = page.getByRole('button', { name: '1. Warning' });
+  const item = page.locator('.panel').getByRole('button', { name: '1. Warning' });
   await item.click();
   await page.getByRole('tab', { name: 'Selection', selected: true }).press('ArrowRight');
   expect(await page.getByRole('tab', { name: 'Selection' }).isEnabled()).toBe(true);
@@ -99,6 +99,7 @@ it('the critical path is solid only where code ran, and fades while the pointer 
 });
 
 it('a step of the critical path has a hover card, and is selected by a click or by arrow keys', async () => {
+  await openTab('Time');
   const { width, height } = (await page.locator('.minimap').boundingBox())!;
   const position = { x: width * mainRuns, y: height * 0.75 };
   await page.locator('.minimap').hover({ position });
@@ -115,17 +116,17 @@ it('the graph of messages is also a list', async () => {
   await page.getByText('34 messages from crawler.ts to api.ts').waitFor();
 });
 
-it('a run without findings announces how many tasks were checked, and shows its last output with words', async () => {
+it('a run without findings says so, and shows its last output with words', async () => {
   const file = join(fixture.folder, 'app.mjs');
   writeFileSync(file, `console.log('first'); console.log('done'); console.log('---');`);
   const opened = await fixture.openTrace((await record([file], { node: process.execPath })).trace);
-  await opened.page.locator('[role=status]', { hasText: /No problems found in \d+ task/ }).waitFor({ state: 'attached' });
+  await opened.page.locator('[role=status]', { hasText: /No problems found$/ }).waitFor({ state: 'attached' });
   expect(await opened.page.locator('.last-output').textContent()).toBe('Last output: “done”');
 });
 
 it('a deadlock is drawn as its cycle, whose lines the finding does not list again', async () => {
   const opened = await fixture.openTrace(storedPathOf('deadlock/example.ts'));
-  await opened.page.getByRole('button', { name: '1. Error: Deadlock' }).click();
+  await opened.page.locator('.panel').getByRole('button', { name: '1. Error: Deadlock' }).click();
   const card = opened.page.locator('.current-finding');
   await card.locator('.cycle').waitFor();
   expect((await card.locator('.cycle li').allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' '))).toEqual([

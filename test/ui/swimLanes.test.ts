@@ -1,8 +1,8 @@
 // The swim-lanes on the page: the switch to the overview, folded time under the pointer, and clocks. For live runs, see live.test.ts.
 
-import { chooseFromMenu } from '../support/pageMenus.ts';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { showOverview } from '../support/showOverview.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
@@ -112,7 +112,7 @@ it('Clocks writes into the picture, and Shift+V takes that back', async () => {
 });
 
 it('a selected area of a large run has its own swim-lanes, and undo leaves them', async () => {
-  const { page: large } = await fixture.openSample();
+  const { page: large } = await fixture.openSample({ viewport: { width: 1400, height: 1300 } });
   const before = [await names(large), await windowText(large)];
   const lanes = (await large.locator('.timeline').boundingBox())!;
   const row = (await large.locator('.labels .row', { hasText: 'fetchPage' }).first().boundingBox())!;

@@ -1,11 +1,11 @@
 // The tools of the timeline: measuring, notes, sharing and comparing.
 
-import { chooseFromMenu } from '../support/pageMenus.ts';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { openRun } from '../../src/viewmodel/openRun.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
 import { openRunPage, smallRun } from './support/openRunPage.ts';
 

@@ -1,6 +1,5 @@
 // Recorded values in the timeline: the names of calls, their values, and the question where one came from.
 
-import { chooseFromMenu } from '../support/pageMenus.ts';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -15,6 +14,7 @@ import { contentKey } from '../../src/model/contentKey.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { record } from '../e2e/support/record.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 

@@ -1,12 +1,12 @@
 // The parts of the timeline's page that only an editor has, in a browser, with the extension in the stand-in for VS Code.
 
-import { chooseFromMenu } from '../support/pageMenus.ts';
 import { cpSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { useBrowserPage } from '../support/standIn/browserPage.ts';
 import { openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
@@ -102,7 +102,9 @@ it('has buttons that run again, compare and export, and saves its notes in the e
 
 it('has Run Again as the main action of its header, and Find a Failure beside it', async () => {
   await openRun('words');
-  await expect.poll(() => page.locator('.toolbar button:visible:not(.status)').allInnerTexts()).toEqual(['Lanes', 'Overview', 'Messages', 'Find a Failure', 'Run Again', '']);
+  await expect
+    .poll(() => page.locator('.toolbar button:visible:not(.status)').allInnerTexts())
+    .toEqual(['Lanes', 'Overview', 'Messages', 'Find a Failure', 'Run Again', '']);
   expect(await page.locator('.toolbar .primary:visible').innerText()).toBe('Run Again');
 });
 

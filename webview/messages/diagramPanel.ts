@@ -22,7 +22,13 @@ import { withWholeOptions } from './wholeOptions.ts';
 
 type LoadedDiagram = NonNullable<DiagramState['diagram']>;
 
-export function diagramPage({ diagram, focus }: DiagramState, control: DiagramControl, story: RunStory | null, actions: StoryActions, overview: Overview): readonly Child[] {
+export function diagramPage(
+  { diagram, focus }: DiagramState,
+  control: DiagramControl,
+  story: RunStory | null,
+  actions: StoryActions,
+  overview: Overview,
+): readonly Child[] {
   if (diagram === null) return [];
   if (diagram.isPartial) return [pageHeading('…', t('Loading the rest of the trace…'))];
   const notes = [

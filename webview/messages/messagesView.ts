@@ -59,15 +59,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   tools.bar.append(createMoreButtons(control));
   const offer = element('div', { class: 'node-offer' });
   const warnings = element('div', { class: 'diagram-warnings', role: 'note' });
-  const stage = element(
-    'div',
-    { class: 'stage' },
-    tools.bar,
-    warnings,
-    offer,
-    createRunStrip(control, parts.trace),
-    canvas.element,
-  );
+  const stage = element('div', { class: 'stage' }, tools.bar, warnings, offer, createRunStrip(control, parts.trace), canvas.element);
   const root = element('section', { class: 'workspace messages', 'aria-label': t('Messages') }, stage, details.element, panel);
   const paintNow = (): void => canvas.paint(withPendingArrows(control.store.get(), simulation?.steps.get().state?.pending ?? []));
   const paint = (): void => context.frames.request(paintNow);

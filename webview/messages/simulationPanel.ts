@@ -14,7 +14,12 @@ const maxPending = 50;
 const waitsMs = [100, 1000];
 
 /** `page`: that of any run, with its heading first. `host`: undefined if nothing can be run. */
-export function withSimulation(page: readonly Child[], state: DiagramState, control: DiagramControl, host: SimulationHost | undefined): readonly Child[] {
+export function withSimulation(
+  page: readonly Child[],
+  state: DiagramState,
+  control: DiagramControl,
+  host: SimulationHost | undefined,
+): readonly Child[] {
   if (state.diagram?.simulation === undefined) return page;
   const [heading, ...rest] = page;
   const steps = host?.steps.get().state;

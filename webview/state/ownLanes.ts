@@ -82,7 +82,8 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
     async leave() {
       hasLeftStop ||= stopSubject() !== null;
       // The time of a stop stays in view.
-      if (subject()?.kind === 'span') navigation.goToRows(earlier ?? navigation.bounds);
+      if (subject()?.calls !== undefined) navigation.goToRows(navigation.bounds);
+      else if (subject()?.kind === 'span') navigation.goToRows(earlier ?? navigation.bounds);
       await rowControl.setSubject(null);
     },
   };

@@ -42,17 +42,15 @@ export function createFrame(parts: FrameParts): PageFrame {
   const progress = progressState();
   progress.show(t('Loading lanes and events'), null);
   let placeholder: HTMLElement | null = progress.element;
-  const overviewRow = element('div', { class: 'overview' }, parts.caption, element('span', { class: 'extent' }, t('Whole run')), parts.minimap);
-  const axisRow = element('div', { class: 'axis-row' }, parts.corner, parts.axis);
-  const stage = element(
-    'main',
-    { class: 'stage' },
-    axisRow,
-    lanes,
-    overviewRow,
-    tableSplitter(view, parts.table),
-    parts.table,
+  const overviewRow = element(
+    'div',
+    { class: 'overview' },
+    parts.caption,
+    element('span', { class: 'extent' }, t('Whole run')),
+    parts.minimap,
   );
+  const axisRow = element('div', { class: 'axis-row' }, parts.corner, parts.axis);
+  const stage = element('main', { class: 'stage' }, axisRow, lanes, overviewRow, tableSplitter(view, parts.table), parts.table);
   const workspace = element('div', { class: 'workspace' }, stage, panelSplitter(view, parts.panel), parts.detailsBar, parts.panel);
   view.append(parts.toolbar, parts.findingLines, workspace, element('footer', {}, parts.notice), ...parts.floating);
   // Everything but the progress message, which screen readers have to reach.

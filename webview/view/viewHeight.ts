@@ -2,8 +2,8 @@
 
 import type { ViewHeight } from '../../src/layout/rows/rowLayout.ts';
 
-/** As in an editor above the terminal, or beside the source with the panel below the lanes. */
-const low = '(0 < height <= 560px) or ((width < 1000px) and (0 < height <= 860px))';
+/** As in the panel of VS Code, or in the window of a laptop. */
+const low = '(0 < height < 860px)';
 const tall = '(height >= 1600px)';
 
 export function currentViewHeight(): ViewHeight {

@@ -73,7 +73,9 @@ export function createViewPanels(
     commands,
     runCommand,
     search,
-    toolbar: createToolbar({ status: status.element, views: viewChoice.element, search: search.element }, commands, runCommand, (command) => host.editor?.run(command)),
+    toolbar: createToolbar({ status: status.element, views: viewChoice.element, search: search.element }, commands, runCommand, (command) =>
+      host.editor?.run(command),
+    ),
     viewChoice,
     status,
     minimap: createMinimapPanel((window) => navigation.show(window), links.select),

@@ -61,7 +61,9 @@ function withoutMatches(findings: readonly KnownFinding[], others: readonly Know
 }
 
 function listOf(findings: readonly KnownFinding[]): string {
-  const names = findings.slice(0, maxNamed).map(({ severity, name, file }) => t(severityTexts[severity], name || baseName(file) || t('the program')));
+  const names = findings
+    .slice(0, maxNamed)
+    .map(({ severity, name, file }) => t(severityTexts[severity], name || baseName(file) || t('the program')));
   const rest = findings.length - maxNamed;
   return rest > 0 ? t('{0} and {1} more', names.join(', '), formatCount(rest)) : names.join(', ');
 }

@@ -82,7 +82,9 @@ export async function showRunAgainMenu(
     canPickMany: true,
     matchOnDescription: true,
     title: vscode.l10n.t('Record More: {0}', nameOfProgram(program)),
-    placeHolder: hasTicks ? vscode.l10n.t('Select what to record. The program then runs again.') : vscode.l10n.t('Select what to record, or press Enter for Variables. The program then runs again.'),
+    placeHolder: hasTicks
+      ? vscode.l10n.t('Select what to record. The program then runs again.')
+      : vscode.l10n.t('Select what to record, or press Enter for Variables. The program then runs again.'),
   });
   if (ticked === undefined) return undefined;
 

@@ -1,7 +1,7 @@
 // Turns the picture of the steps into shapes, from the back to the front.
 
-import { startOfText } from '../../text/startOfText.ts';
 import { formatCount } from '../../text/format.ts';
+import { startOfText } from '../../text/startOfText.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import type { Box, Ink, Shape } from '../diagram/shapes.ts';

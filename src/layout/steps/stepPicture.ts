@@ -1,12 +1,12 @@
 // The swim-lanes in logical time: everything that the canvas, the panel, the SVG and the table of `steps` show.
 // A position `x` is in pixels at the scale at which every label fits, and a row is an index in the list of rows.
 
-import { startOfText } from '../../text/startOfText.ts';
 import type { Queue } from '../../analysis/steps/queues.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { MessageIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { startOfText } from '../../text/startOfText.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import type { Fold } from '../folds.ts';

@@ -121,7 +121,7 @@ describe.runIf(process.platform === 'linux')('a copy of the native addon', () =>
     expect(await verdictsOf(await recordWith((binary) => binary))).toEqual({
       missing: [],
       warnings: 0,
-      noFindings: 'No problems found in N tasks',
+      noFindings: 'No problems found',
       order: [true, false],
       pair: 'Neither happened before the other',
     });

@@ -83,7 +83,7 @@ if (isThorough)
       await empty.takeScreenshot('empty-walkthrough');
       await empty.page.locator('.getting-started-step[data-step-id$="#run"]').click();
       await empty.page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' }).click();
-      const timeline = await empty.timeline(':is(.shown-finding, .findings):visible:has-text("never settled")');
+      const timeline = await empty.timeline('.shown-finding:has-text("An update of total was lost")');
       await (await empty.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();
       await empty.takeScreenshot('empty-sample');
       for (const key of ['n', 'Enter']) await timeline.locator('.timeline').press(key);

@@ -1,10 +1,10 @@
 // The timeline's page on live clusters and runs, in a browser, with the extension in the stand-in for VS Code.
 
-import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { useBrowserPage } from '../../support/standIn/browserPage.ts';
 import { openWindow } from '../../support/standIn/openWindow.ts';
 import { until } from '../../support/standIn/prompts.ts';

@@ -1,11 +1,11 @@
 // The timeline on a laptop, below the source and beside the side bar: while a program runs, afterwards, and at a stop.
 
-import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
 import { openDetails } from '../../support/openDetails.ts';
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { showOverview } from '../../support/showOverview.ts';
 import { measureRoom } from '../../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';

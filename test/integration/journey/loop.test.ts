@@ -1,10 +1,10 @@
 // The everyday loop in VS Code, on a server with tests: run, send a request, edit, restart, run the tests, and mend a finding.
 
-import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { ensureRunners } from '../../support/runners/packages.ts';
 import { installPackage } from '../../support/vscode/installInWindow.ts';
 import { root } from '../../support/vscode/server.ts';

@@ -34,7 +34,7 @@ export async function buildLivePage(folder: string): Promise<string> {
 }
 
 export async function openLive(fixture: UiFixture, file: string, live: LiveTrace, options = {}): Promise<OpenLivePage> {
-  const { page, pageErrors } = await fixture.newPage({ viewport: { width: 1000, height: 760 }, ...options });
+  const { page, pageErrors } = await fixture.newPage({ viewport: { width: 1000, height: 860 }, ...options });
   let deliver: (message: unknown) => void = () => undefined;
   serve(
     {

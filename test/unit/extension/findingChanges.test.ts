@@ -27,9 +27,7 @@ it.for([
 });
 
 it('counts the findings of one function, and says nothing if there never were any', () => {
-  expect(describeChanges([race, race], { findings: [race], extent: 'whole' })).toBe(
-    'Since the last run · gone: error in reserve',
-  );
+  expect(describeChanges([race, race], { findings: [race], extent: 'whole' })).toBe('Since the last run · gone: error in reserve');
   expect(describeChanges([race], { findings: [race], extent: 'whole' })).toBe('The same findings as in the last run');
   expect(describeChanges([], { findings: [], extent: 'whole' })).toBeNull();
 });

@@ -24,7 +24,12 @@ export function createAxisChoice(tooltip: string, toggle: () => void): AxisChoic
   const items = (Object.keys(axes) as Axis[]).map((axis) => {
     const { name, meaning } = axes[axis];
     const choose = (): void => void (axis !== shown && toggle());
-    return menuItem({ 'data-axis': axis, 'aria-pressed': String(axis === shown) }, choose, t(name), element('span', { class: 'dim' }, t(meaning)));
+    return menuItem(
+      { 'data-axis': axis, 'aria-pressed': String(axis === shown) },
+      choose,
+      t(name),
+      element('span', { class: 'dim' }, t(meaning)),
+    );
   });
   return {
     element: createMenu({ class: 'axis-choice', title: tooltip }, [label, icon('collapse')], [items]),

@@ -40,7 +40,12 @@ export function hasVerdictLine({ findings }: RunStory): boolean {
  * @param selectedId - of the finding whose evidence is selected
  * @param visitedId - of the finding that the user went to last
  */
-export function findingLine(story: RunStory | null, selectedId: string | undefined, visitedId: string | null, actions: LineActions): Child[] {
+export function findingLine(
+  story: RunStory | null,
+  selectedId: string | undefined,
+  visitedId: string | null,
+  actions: LineActions,
+): Child[] {
   if (story === null) return [element('p', { class: 'verdict-line dim' }, t('Analyzing the trace'))];
   const first = hasVerdictLine(story) ? undefined : story.findings[0];
   const shown = story.findings.find(({ id }) => id === (selectedId ?? visitedId)) ?? first;
@@ -67,7 +72,8 @@ function explainButton(finding: NumberedFinding, actions: LineActions): HTMLElem
 function arrows({ findings, findingCount }: RunStory, at: number, actions: StoryActions): Child {
   if (findings.length === 0 || (at === 0 && findingCount === 1)) return null;
   const goTo = (position: number) => (): void => actions.showFinding(findings.at(position % findings.length)!);
-  const count = at < 0 ? translateCount(findingCount, 'finding', 'findings') : t('{0} of {1}', formatCount(at + 1), formatCount(findingCount));
+  const count =
+    at < 0 ? translateCount(findingCount, 'finding', 'findings') : t('{0} of {1}', formatCount(at + 1), formatCount(findingCount));
   return element(
     'div',
     { class: 'finding-arrows' },
@@ -81,7 +87,11 @@ function failedRequestsLink({ tally }: RunStory, actions: LineActions): HTMLElem
   const served = tally?.served.find(({ failed }) => failed > 0);
   if (served === undefined) return null;
   const text = t('{0} of {1} failed', formatCount(served.failed), countOfKind(served.kind, served.count));
-  return button({ class: 'link failed-requests', 'data-key': 'failed', title: lastFailureOf(tally) }, () => actions.showFailed(served.kind), text);
+  return button(
+    { class: 'link failed-requests', 'data-key': 'failed', title: lastFailureOf(tally) },
+    () => actions.showFailed(served.kind),
+    text,
+  );
 }
 
 function lastFailureOf(tally: Tally | undefined): string {

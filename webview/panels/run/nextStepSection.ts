@@ -20,9 +20,15 @@ const titles: Readonly<Record<Detail, string | null>> = {
 /** Null for variables, about which the section "Wrong result?" asks. */
 export function nextStepSection(step: NextStep | undefined, actions: StoryActions): Child {
   if (step === undefined || (step.kind === 'record' && step.detail === 'variables')) return null;
-  const control = step.kind === 'history' ? historyDisclosure('next step', t('History'), step.location, actions) : nextStepButton(step, actions);
+  const control =
+    step.kind === 'history' ? historyDisclosure('next step', t('History'), step.location, actions) : nextStepButton(step, actions);
   if (control === null) return null;
-  return section(t('What to try next'), null, step.reason === undefined ? null : element('p', {}, step.reason), element('div', { class: 'next-step' }, control));
+  return section(
+    t('What to try next'),
+    null,
+    step.reason === undefined ? null : element('p', {}, step.reason),
+    element('div', { class: 'next-step' }, control),
+  );
 }
 
 /** Null unless the step runs the program, which an exported page can't do. */

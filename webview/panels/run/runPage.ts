@@ -28,11 +28,7 @@ interface RunSections {
 type RunState = Pick<ViewState, 'story' | 'isStoryOutdated' | 'pointed'>;
 
 /** The story is null while the trace is being analyzed. */
-export function findingsPage(
-  { story, pointed }: RunState,
-  actions: StoryActions,
-  { hint, wrongResult }: RunSections,
-): Child[] {
+export function findingsPage({ story, pointed }: RunState, actions: StoryActions, { hint, wrongResult }: RunSections): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   const workload = workloadLine(story);
   // In a low panel, a pool's sentence would push the first finding out of view. That of a server is its summary.
