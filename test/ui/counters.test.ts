@@ -11,6 +11,8 @@ describe('counters', () => {
   beforeAll(async () => {
     fixture = await createUiFixture();
     ({ page, pageErrors } = await fixture.openSample({ viewport: { width: 1400, height: 1500 } }));
+    // All rows need to be in view.
+    await page.locator('.view').evaluate((view) => view.style.setProperty('--panel-height', '60px'));
   });
   afterAll(() => fixture.stop());
 

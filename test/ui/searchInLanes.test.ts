@@ -18,7 +18,7 @@ it('a search stays in Lanes and unfolds its match, whose link opens the whole fl
   const manifest = { ...testManifest, ended: { atNs: 0, code: 0, signal: null } };
   const page = await openRunPage(fixture, { manifest, threads: segmentsOfFlows(requests, jobs) });
   const shownView = () => page.locator('.views [aria-pressed=true]').innerText();
-  const request = (id: number) => page.getByRole('treeitem', { name: `POST /orders/${id}` });
+  const request = (id: number) => page.getByRole('treeitem').filter({ hasText: `POST /orders/${id}` });
 
   await page.getByRole('combobox').fill('"order 7"');
   await page.getByRole('option').first().click();

@@ -13,7 +13,7 @@ let page: Page;
 let pageErrors: readonly string[];
 beforeAll(async () => {
   fixture = await createUiFixture();
-  ({ page, pageErrors } = await fixture.openSample());
+  ({ page, pageErrors } = await fixture.openSample({ viewport: { width: 1400, height: 1300 } }));
   await page.locator('.page-heading', { hasText: /^3 findings.*went into/ }).waitFor();
 });
 afterEach(async () => {
