@@ -62,7 +62,7 @@ it('axe-core finds nothing serious in the table, with the lanes and the context 
 
 it('axe-core finds nothing serious in the Messages view with a selection', async () => {
   await page.keyboard.press('t');
-  // The selection of the timeline arrives later, and turns to the tab Events.
+  // The selection of the timeline arrives later, and turns to the tab Selection.
   await page.locator('.cut-table').waitFor();
   await page.getByRole('tab', { name: 'Messages' }).click();
   await page.locator('.message-names').last().waitFor();
