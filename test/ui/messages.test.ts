@@ -214,7 +214,7 @@ it('a state with many fields loses no column', async () => {
   // The fixture keeps a page for each name.
   const renamed = join(fixture.folder, 'wide.ctrace');
   copyFileSync(wide, renamed);
-  const { page: view } = await fixture.openTrace(renamed, { viewport: { width: 1000, height: 800 } });
+  const { page: view } = await fixture.openTrace(renamed, { viewport: { width: 1000, height: 860 } });
   await view.getByRole('button', { name: 'Messages', exact: true }).click();
   await view.locator('.message-names', { hasText: 'vote' }).waitFor({ state: 'attached' });
   await view.getByRole('searchbox').fill('vote');

@@ -23,10 +23,10 @@ describe('window sizes and toolbar', () => {
   it.each([
     [320, 640],
     [700, 450],
-    [1000, 800],
+    [1000, 860],
   ])('at %d × %d pixels, the tabs are in sight below the timeline, which keeps its room', async (width, height) => {
     await page.setViewportSize({ width, height });
-    await page.locator('.panel').waitFor({ state: height >= 800 ? 'visible' : 'hidden' });
+    await page.locator('.panel').waitFor({ state: height >= 860 ? 'visible' : 'hidden' });
     const [timeline, tabs] = [await boxOf('.timeline'), await boxOf('.tabs')];
     expect(tabs.y).toBeGreaterThan(timeline.y);
     expect(tabs.y + tabs.height).toBeLessThanOrEqual(height);

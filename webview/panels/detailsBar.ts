@@ -7,7 +7,7 @@ import { type Child, element } from '../dom/element.ts';
 import { iconButton } from '../dom/icons.ts';
 
 /** Only a view of this height has room for details that nobody has asked for. */
-const tallQuery = '(height >= 800px)';
+const tallQuery = '(height >= 860px)';
 
 export interface DetailsBar {
   /** Belongs right before the panel. */
