@@ -6,6 +6,8 @@ import { button, element } from '../dom/element.ts';
 
 export interface LinkActions {
   select(selection: Selection): void;
+  /** For a link within a sentence. Like `select`, but a request, a job or a test opens with all of its work, and thus its flow. */
+  follow(selection: Selection): void;
   reveal(location: SourceLocation): void;
 }
 
@@ -13,7 +15,7 @@ export function phraseNodes(phrases: readonly Phrase[], links: LinkActions): Nod
   return phrases.flatMap((phrase) => {
     const { source, select } = phrase;
     if (select !== undefined)
-      return withOuterSpaces(phrase.text, (text) => button({ class: 'link', 'data-link': 'select' }, () => links.select(select), text));
+      return withOuterSpaces(phrase.text, (text) => button({ class: 'link', 'data-link': 'select' }, () => links.follow(select), text));
     if (source === undefined) return [element('span', {}, phrase.text)];
     return withOuterSpaces(phrase.text, (text) => sourceLink(source, links.reveal, text));
   });

@@ -39,7 +39,6 @@ export function createViewContext(
   const enqueue = <Result>(work: () => Promise<Result>): Promise<Result> => live.updates?.enqueue(work) ?? work();
   const storedStory = createStoredStory(store, source);
   const ownLanes = createOwnLanes({ store, source, navigation, rowControl, selecting });
-  /** A link to a request, a job or a test leads to all of its work, and thus to the whole of a flow. */
   const followLink = async (selection: Selection): Promise<void> => {
     const activity = selection.kind === 'span' ? await source.activityOf(selection) : null;
     await (activity?.span === selection.index ? ownLanes.show(activity.span) : selecting.select(selection, { reveal: 'zoom' }));
@@ -68,7 +67,8 @@ export function createViewContext(
     storedStory,
     announcer,
     links: {
-      select: (selection) => storedStory.withRows(() => void followLink(selection).catch(onError)),
+      select: (selection) => storedStory.withRows(() => void selecting.select(selection, { reveal: 'zoom' }).catch(onError)),
+      follow: (selection) => storedStory.withRows(() => void followLink(selection).catch(onError)),
       reveal: (location) => void host.revealSource(location).then((message) => message !== null && announcer.showToast(message), onError),
     },
     copy: (text) => void host.copy(text).then(() => announcer.showToast(t('Copied')), onError),
