@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openDetails } from '../../test/support/openDetails.ts';
 import { toggleBreakpoint } from '../../test/support/vscode/debugging.ts';
 import { packExtension } from '../../test/support/vscode/packedExtension.ts';
 import { continueToWrongTotal, reverseToLastWrite } from '../../test/support/vscode/shopRace.ts';
@@ -80,7 +81,7 @@ async function watchDeadlock(workbench, folder) {
   await workbench.command('Trace Concurrency: Run Current File');
   await workbench.timeline();
   while (!execFileSync(process.execPath, ['client.mjs'], { cwd: folder, encoding: 'utf8' }).includes('TimeoutError'));
-  await pressKeys(await workbench.timeline(':is(.first-findings, .findings):visible >> nth=0'), 'n');
+  await pressKeys(await workbench.timeline('.shown-finding'), 'n');
   await scrollTo(workbench, 18);
 }
 
@@ -89,7 +90,8 @@ async function askAboutTotal(workbench) {
   await workbench.open('orders.ts');
   await workbench.execute('workbench.action.closeSidebar', 'workbench.action.newGroupRight');
   await workbench.open('shop.ctrace');
-  const timeline = await workbench.timeline('.symptoms');
+  const timeline = await workbench.timeline('.shown-finding');
+  await openDetails(timeline);
   await selectMatch(timeline, 'placeOrder "id: 12"', 0);
   await timeline.getByRole('button', { name: 'return 1500' }).click();
   await timeline.locator('.origins').waitFor();
@@ -114,7 +116,7 @@ async function runSmallProgram(workbench) {
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
   const timeline = await workbench.timeline('.swim-lanes .status .outcome');
-  if (await timeline.getByRole('button', { name: 'Steps', pressed: true }).isVisible()) await pressKeys(timeline, 'Shift+R');
+  if (await timeline.getByRole('button', { name: 'Axis: steps' }).isVisible()) await pressKeys(timeline, 'Shift+R');
   await scrollTo(workbench, 12);
 }
 
@@ -123,7 +125,7 @@ async function stepThroughSample(workbench) {
   await workbench.open('order.ts');
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
-  const timeline = await workbench.timeline('.axes [aria-pressed=true]:has-text("Steps")');
+  const timeline = await workbench.timeline('.axis-choice:visible:has-text("steps")');
   await pressKeys(timeline, 'v', ...Array(5).fill('ArrowRight'));
 }
 

@@ -7,6 +7,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { standalonePage } from '../../src/cli/output/htmlExport.ts';
 import { viewElement } from '../../src/protocol/pageElements.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { byEffort } from '../support/thorough.ts';
 import {
   createUiFixture,
@@ -92,7 +93,7 @@ it.each(
 });
 
 it('clicks and keys during the first frame act on what it shows', async () => {
-  const page = await openHeld({ permissions: ['clipboard-read', 'clipboard-write'] });
+  const page = await openHeld({ viewport: { width: 1400, height: 1300 }, permissions: ['clipboard-read', 'clipboard-write'] });
   clicked = page;
   const timeline = page.locator('.timeline');
   await timeline.click({ position: { x: (await timeline.boundingBox())!.width / 2, y: await middleOf(page, 'watchForChanges') } });
@@ -119,7 +120,7 @@ it('an error replaces the first frame if the trace of the page is cut off', asyn
 it('a view that follows the trace is shown after the first frame', async () => {
   const page = clicked;
   await page.getByRole('combobox').fill('');
-  await page.getByRole('button', { name: 'Export…', exact: true }).click();
+  await chooseFromMenu(page, 'Export…');
   await page.getByRole('button', { name: 'Copy link' }).click();
   const view = new URLSearchParams(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash.slice(1)).get('view')!;
   const shared = await openChanged((html) => html + viewElement(view));

@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { showOverview } from '../support/showOverview.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
@@ -102,7 +103,7 @@ it('a move that changes nothing in folded time is no step for undo', async () =>
 
 it('Clocks writes into the picture, and Shift+V takes that back', async () => {
   const before = await picture();
-  await page.getByRole('button', { name: 'Clocks', pressed: false }).click();
+  await chooseFromMenu(page, 'vector clock');
   await waitForPaint(page);
   expect((await picture()) === before).toBe(false);
   await press(page, 'Shift+V');
@@ -111,7 +112,7 @@ it('Clocks writes into the picture, and Shift+V takes that back', async () => {
 });
 
 it('a selected area of a large run has its own swim-lanes, and undo leaves them', async () => {
-  const { page: large } = await fixture.openSample();
+  const { page: large } = await fixture.openSample({ viewport: { width: 1400, height: 1300 } });
   const before = [await names(large), await windowText(large)];
   const lanes = (await large.locator('.timeline').boundingBox())!;
   const row = (await large.locator('.labels .row', { hasText: 'fetchPage' }).first().boundingBox())!;

@@ -14,6 +14,7 @@ import { contentKey } from '../../src/model/contentKey.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { record } from '../e2e/support/record.ts';
+import { chooseFromMenu } from '../support/pageMenus.ts';
 import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 
@@ -137,7 +138,7 @@ describe('the page of a trace with values', () => {
   });
 
   it('warns that a copy of the page has the values', async () => {
-    await page.getByRole('button', { name: 'Export…' }).click();
+    await chooseFromMenu(page, 'Export…');
     const text = await page.getByRole('dialog').innerText();
     await page.keyboard.press('Escape');
     expect(text).toContain('holds the values of variables');
@@ -162,7 +163,7 @@ describe('the page of a trace with values', () => {
       '12 reads terms.discount → 0.5 sharedTerms.mjs:9',
     ]);
     await page.getByRole('button', { name: 'All lanes' }).waitFor();
-    await page.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
+    await page.getByRole('button', { name: 'Axis: steps' }).waitFor();
   });
 
   it('shows no numbers of findings among those of the steps', async () => {

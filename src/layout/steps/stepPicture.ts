@@ -6,6 +6,7 @@ import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { MessageIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { startOfText } from '../../text/startOfText.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import type { Fold } from '../folds.ts';
@@ -141,5 +142,5 @@ const maxLabelLength = 48;
 export function stepLabel({ effects, wordsOnBar: words = effects, location }: ShownStep): string {
   if (words.length === 0) return location === null ? t('code') : `:${location.line}`;
   const text = words.slice(0, maxLabelLength).join(', ');
-  return text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1).toWellFormed()}…`;
+  return text.length <= maxLabelLength ? text : `${startOfText(text, maxLabelLength - 1)}…`;
 }

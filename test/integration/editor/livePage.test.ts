@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
+import { chooseFromMenu } from '../../support/pageMenus.ts';
 import { useBrowserPage } from '../../support/standIn/browserPage.ts';
 import { openWindow } from '../../support/standIn/openWindow.ts';
 import { until } from '../../support/standIn/prompts.ts';
@@ -82,7 +83,7 @@ it('takes a closer look at a live run', async () => {
   const w = openWindow({ onPage, isLive: true, settings: { level: 'watch', heapSnapshot: false } });
   await w.execute('runCurrentFile', w.uri('slow.ts'));
   await shown('.labels .row', 'step');
-  await page.locator('.toolbar').getByRole('button', { name: 'Record More…' }).click();
+  await chooseFromMenu(page, 'Record More…');
   await w.answer('Record More', 'Full detail for');
   await page.locator('.labels .row', { hasText: 'main thread' }).click();
   await shown('.properties', /level watch, sampled to 10\.0 ms, starting at .*; full detail on demand, starting at/);

@@ -8,7 +8,7 @@ import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { ViewState } from '../../state/viewState.ts';
-import { isHeadlineVerdict, verdictOf } from './findingLines.ts';
+import { isHeadlineVerdict, verdictOf } from './findingLine.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
 import { meanwhileSection } from './meanwhileSection.ts';
@@ -21,7 +21,6 @@ import { workloadSections } from './workloadSections.ts';
 /** `wrongResult` and `computed` load their own data. */
 interface RunSections {
   readonly hint: Child;
-  readonly sinceLastRun: Child;
   readonly wrongResult: Child;
   readonly computed: Child;
 }
@@ -29,11 +28,7 @@ interface RunSections {
 type RunState = Pick<ViewState, 'story' | 'isStoryOutdated' | 'pointed'>;
 
 /** The story is null while the trace is being analyzed. */
-export function findingsPage(
-  { story, pointed }: RunState,
-  actions: StoryActions,
-  { hint, sinceLastRun, wrongResult }: RunSections,
-): Child[] {
+export function findingsPage({ story, pointed }: RunState, actions: StoryActions, { hint, wrongResult }: RunSections): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   const workload = workloadLine(story);
   // In a low panel, a pool's sentence would push the first finding out of view. That of a server is its summary.
@@ -45,7 +40,6 @@ export function findingsPage(
       isWorkloadFirst ? workload : null,
       outputLink(story, actions),
     ),
-    sinceLastRun,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
     meanwhileSection(story.meanwhile, actions),
     isWorkloadFirst || workload === null ? null : element('p', { class: 'dim' }, workload),
