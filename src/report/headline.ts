@@ -6,6 +6,7 @@ import type { Occasion } from '../analysis/findings/rule.ts';
 import { handledStopOf } from '../analysis/handles/handledStop.ts';
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { graphOf } from '../analysis/nodes/graphOf.ts';
+import { withFoldedLauncher } from '../analysis/nodes/launcher.ts';
 import { fateCode } from '../analysis/nodes/nodeGraph.ts';
 import { threadOfLastRun } from '../analysis/path/criticalPath.ts';
 import { isIdleServer, isServer } from '../analysis/path/endsArbitrarily.ts';
@@ -172,12 +173,12 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
 /** Null unless the run is about its messages. Counts those that the Messages view shows at first. */
 function describeMessages(trace: Trace): string | null {
   if (!isAboutMessages(trace) || servesClients(trace)) return null;
-  const { messages, names } = graphOf(trace);
+  const { messages, names, hiddenNames } = withFoldedLauncher(graphOf(trace));
   const nodes = new Set<number>();
   let [count, lost] = [0, 0];
   for (let message = 0; message < messages.count; message++) {
-    const { aside, isForBroker } = names[messages.name[message]];
-    if (aside !== undefined || isForBroker) continue;
+    const { aside, isForBroker, text } = names[messages.name[message]];
+    if (aside !== undefined || isForBroker || hiddenNames?.has(text)) continue;
     nodes.add(messages.from[message]).add(messages.to[message]).delete(-1);
     count++;
     if (messages.fate[message] === fateCode.lost) lost++;

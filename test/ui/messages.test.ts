@@ -8,7 +8,7 @@ import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { record } from '../e2e/support/record.ts';
 import { openDetails } from '../support/openDetails.ts';
 import { isThorough } from '../support/thorough.ts';
-import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
+import { createUiFixture, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
 import { openRunPage } from './support/openRunPage.ts';
 
 let fixture: UiFixture;
@@ -71,7 +71,7 @@ it('the selection stays in real time, without a name, and on the way to the time
   await openTab('Messages');
   await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
   await openTab('Selection');
-  await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t4\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
+  await expect.poll(table, patient).toEqual(['a\t0\tleader\t1', 'b\t3\tcandidate\t2', '<i>c</i>\t2\tfollower\t1']);
   await page.keyboard.press('t');
   await page.keyboard.press('v');
   await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
@@ -129,8 +129,8 @@ it('the menu opens the legend of this view', async () => {
 });
 
 it('one switch writes the clocks into the picture', async () => {
-  await page.getByRole('button', { name: 'Clocks' }).click();
-  await page.locator('[aria-pressed=true]', { hasText: 'Clocks' }).waitFor();
+  await page.getByRole('combobox', { name: 'Clocks' }).selectOption('Vector');
+  await waitForPaint(page);
   expect(await savedSvg()).toContain('>vector clock, in the order of the rows<');
   await page.keyboard.press('Escape');
 });

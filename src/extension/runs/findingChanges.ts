@@ -6,17 +6,15 @@
 
 import type { Severity } from '../../analysis/findings/finding.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
-import { type ExercisedFunction, hasRecurred, type NamedFinding } from '../../report/recurrence.ts';
+import { type ExercisedFunction, hasRecurred, type NamedFinding, withoutMatches } from '../../report/recurrence.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 
 /** `whole`: the program has ended by itself and without a failure, and was recorded in full. In other runs, a missing finding is gone only if its condition has recurred. */
 export type Extent = 'running' | 'part' | 'whole';
 
-type KnownFinding = NamedFinding & { readonly severity: Severity };
-
 export interface RunCheck {
-  readonly findings: readonly KnownFinding[];
+  readonly findings: readonly NamedFinding[];
   readonly extent: Extent;
   readonly exercised?: readonly ExercisedFunction[] | undefined;
 }
@@ -31,12 +29,12 @@ const severityTexts: Readonly<Record<Severity, string>> = {
 
 /** `time`: the sentences on the times of the runs. Null without them if neither run has findings. */
 export function describeChanges(
-  before: readonly KnownFinding[],
+  before: readonly NamedFinding[],
   { findings, extent, exercised = [] }: RunCheck,
   time: string | null = null,
 ): string | null {
   if (before.length + findings.length === 0) return describeTime(time);
-  const isGone = (finding: KnownFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
+  const isGone = (finding: NamedFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
   const { gone = [], unseen = [] } = Object.groupBy(withoutMatches(before, findings), (finding) => (isGone(finding) ? 'gone' : 'unseen'));
   const added = withoutMatches(findings, before);
 
@@ -53,14 +51,7 @@ export function describeTime(time: string | null): string | null {
   return time === null ? null : `${t('Since the last run')} · ${time}`;
 }
 
-/** Each of `others` matches one finding, so that one of two alike can be gone. */
-function withoutMatches(findings: readonly KnownFinding[], others: readonly KnownFinding[]): readonly KnownFinding[] {
-  const keyOf = ({ rule, file, name }: NamedFinding): string => JSON.stringify([rule, file, name]);
-  const unmatched = Map.groupBy(others, keyOf);
-  return findings.filter((finding) => unmatched.get(keyOf(finding))?.pop() === undefined);
-}
-
-function listOf(findings: readonly KnownFinding[]): string {
+function listOf(findings: readonly NamedFinding[]): string {
   const names = findings
     .slice(0, maxNamed)
     .map(({ severity, name, file }) => t(severityTexts[severity], name || baseName(file) || t('the program')));

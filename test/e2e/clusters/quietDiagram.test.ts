@@ -8,7 +8,7 @@ import { pointCode } from '../../../src/analysis/nodes/nodeGraph.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { exportShiviz } from '../../../src/interchange/shiviz.ts';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
-import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
+import { defaultDiagramOptions, launcherKey } from '../../../src/layout/diagram/diagram.ts';
 import { orderOf } from '../../../src/layout/diagram/orderOf.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { describeNoFindings, missingFromAnalysis } from '../../../src/report/missing.ts';
@@ -45,7 +45,7 @@ describe('a ring that has dropped its token', () => {
   });
 
   it('says that it is silent, and where each node waits', () => {
-    const { silence } = arrangeTrace(trace, defaultDiagramOptions).diagram;
+    const { silence } = arrangeTrace(trace, { ...defaultDiagramOptions, toggled: [launcherKey] }).diagram;
     expect(silence?.waits.map(({ location, isBlocked }) => !isBlocked && quoteLine(location).slice(18, 39))).toEqual([
       'await sleep(1100 + 2 ',
       'for await (const line',

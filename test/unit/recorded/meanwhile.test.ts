@@ -218,5 +218,9 @@ it('a history has the outcomes of its commands', async () => {
 
 it('the history of a field has its reads and writes', async () => {
   const [{ title, steps }] = reportHistory(await traceOf('fields.mjs'), 'fields.mjs:9').things;
-  expect([title, ...steps.map(({ message }) => message)]).toEqual(['The recorded uses of this.socket', 'a write, in close', 'a read, in write']);
+  expect([title, ...steps.map(({ message }) => message)]).toEqual([
+    'The recorded uses of this.socket',
+    'a write, in close',
+    'a read, in write',
+  ]);
 });
