@@ -73,8 +73,7 @@ function hasSymptom(trace: Trace, findings: readonly Finding[]): boolean {
 }
 
 function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
-  const [first] = evidence.findings;
-  if (first?.cycle !== undefined) return null;
+  if (evidence.findings.some(({ cycle, severity }) => cycle !== undefined && severity === 'error')) return null;
 
   // The clock of a search stands still while code computes, and a recording of values checks no stalls.
   const facts = meanwhileOf(trace)[0]?.facts ?? [];
@@ -88,8 +87,13 @@ function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
   if (diagram !== null) return diagram;
   if (endsInPackage(trace, evidence.findings)) return record('deep');
 
-  const isExplained = first?.severity === 'error' && !hasSymptom(trace, [first]);
-  return isExplained ? null : stepForUnknownCause(trace, evidence);
+  return evidence.findings.some((finding) => namesCause(trace, finding)) ? null : stepForUnknownCause(trace, evidence);
+}
+
+/** Values would add nothing to such a finding. A test that has failed, or code that is slow, is no cause. */
+function namesCause(trace: Trace, finding: Finding): boolean {
+  const needsAction = finding.severity !== 'information' && !finding.isIntended;
+  return needsAction && !ruleOf(finding).isAboutTime && !hasSymptom(trace, [finding]);
 }
 
 function stepForUnknownCause(trace: Trace, evidence: Evidence): NextStep {

@@ -1,6 +1,6 @@
 // Decides whether two uses of a resource conflict, and whether a recorded cause orders them.
 
-import { servedCodes } from '../../model/codes.ts';
+import { servedCodes, timerCodes } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { unknownHash } from '../../model/trace/commandContent.ts';
 import type { Command } from '../../model/trace/commands.ts';
@@ -76,7 +76,8 @@ function haveReturnedSameRow(trace: Trace, a: Command, b: Command): boolean {
  */
 export function areUnordered(trace: Trace, resource: Resource, earlier: Use, later: Use, sinceNs: Nanoseconds = later.startNs): boolean {
   if (earlier.task < 0 || later.task < 0 || earlier.task === later.task) return false;
-  if (resource.kind === 'field' && isBetweenSteps(trace, earlier, later)) return !hasSeenChange(trace, resource, earlier, later);
+  const interleaves = resource.kind === 'field' && (isBetweenSteps(trace, earlier, later) || isOfRunningTimer(trace, earlier, later));
+  if (interleaves) return !hasSeenChange(trace, resource, earlier, later);
   if (timeOfWork(trace, earlier, later).toNs <= Math.min(sinceNs, timeOfWork(trace, later, earlier).fromNs)) return false;
   const start = startOf(trace, later);
   return !hasSeenChange(trace, resource, earlier, later) && endsOf(trace, earlier).every((end) => isUnorderedWith(trace, end, start));
@@ -94,6 +95,11 @@ function isBetweenSteps(trace: Trace, earlier: Use, later: Use): boolean {
   // Causes order whole callbacks, so they say nothing about two calls that one callback has started.
   const isOneCallback = earlierPoint?.block === laterPoint?.block;
   return isOneCallback || !(resumedNs >= 0) || isUnorderedWith(trace, laterPoint, pointOfTask(trace, earlier.task, resumedNs));
+}
+
+/** A timer that was set before `earlier` does not wait for it, although another timer can be due first. */
+function isOfRunningTimer({ tasks }: Trace, earlier: Use, later: Use): boolean {
+  return timerCodes.has(tasks.kind[later.task]) && tasks.createdNs.at(later.task) < earlier.startNs;
 }
 
 /** True only if the trace shows that no cause leads from one point to a later one. */

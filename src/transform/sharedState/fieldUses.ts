@@ -1,7 +1,7 @@
 // Selects the uses of variables, fields and entries of maps that get a record, so that a failure can show who else has used them.
 //
 // A blind write replaces a value without reading it: `this.token = token`, `pending.delete(id)`, but not `count++`. A name is contested if
-// a coroutine or a callback writes it blindly, if a coroutine reads what any function writes blindly, or if it is reset to `null`. Other
+// a coroutine or a callback writes it blindly, if one of them reads what any function writes blindly, or if it is reset to `null`. Other
 // names belong to synchronous code, which is often hot. For the same reason, a loop that never suspends has no probes.
 
 import { closest, consumerOf, contains, isLoop, type Path, statementOf } from '../paths.ts';
@@ -23,15 +23,15 @@ export interface FieldUse {
 
 export function findFieldUses(allFlows: readonly Flow[]): readonly FieldUse[] {
   const flows = allFlows.filter(({ root: { node } }) => !is(node, 'ClassMethod') || node.kind !== 'constructor');
-  if (!flows.some((flow) => canSuspend(flow) || isCallback(flow))) return [];
+  if (!flows.some(isConcurrent)) return [];
 
   const writes = flows.flatMap((flow) => blindWritesOf(flow).map((write) => ({ flow, write })));
   const written = new Set(writes.map(({ write }) => familyOf(write)));
   const reset = new Set(writes.filter(({ write }) => resets(write)).map(({ write }) => familyOf(write)));
   if (written.size === 0) return [];
 
-  const reads = flows.flatMap((flow) => readsOf(flow, canSuspend(flow) ? written : reset));
-  const concurrent = writes.filter(({ flow }) => canSuspend(flow) || isCallback(flow)).map(({ write }) => write);
+  const reads = flows.flatMap((flow) => readsOf(flow, isConcurrent(flow) ? written : reset));
+  const concurrent = writes.filter(({ flow }) => isConcurrent(flow)).map(({ write }) => write);
   const contested = new Set([...concurrent, ...reads].map(familyOf));
   const probed = writes.map(({ write }) => write).filter((write) => contested.has(familyOf(write)));
   return [
@@ -44,8 +44,14 @@ function canSuspend({ firstSuspension, steps }: Flow): boolean {
   return firstSuspension < steps.length;
 }
 
-function isCallback({ root }: Flow): boolean {
-  return isArgument(root as IndexedPath);
+function isConcurrent(flow: Flow): boolean {
+  return canSuspend(flow) || isArgument(flow.root as IndexedPath);
+}
+
+/** A plain function can be hot, and is most likely to be if it works on entries and on the fields of other objects. */
+function deservesProbe({ owner, keys, path }: Access, flow: Flow): boolean {
+  const isOwnState = keys.length === 0 && (owner === undefined || is(owner, 'ThisExpression'));
+  return (isOwnState || isConcurrent(flow)) && !isInBusyLoop(path, flow);
 }
 
 function resets({ value }: Write): boolean {
@@ -57,7 +63,7 @@ function blindWritesOf(flow: Flow): readonly Write[] {
   return [...flow.assignments, ...calls].flatMap((step) => {
     const write = sharedWriteAt(step, flow);
     if (write === undefined || !(isCall(write) ? hasOneKey(write) : write.operator === '=')) return [];
-    return isOfFreshObject(write, flow) || isInBusyLoop(step, flow) || readsItsPlace(write, flow) ? [] : [write];
+    return !deservesProbe(write, flow) || isOfFreshObject(write, flow) || readsItsPlace(write, flow) ? [] : [write];
   });
 }
 
@@ -105,7 +111,7 @@ function readsOf(flow: Flow, families: ReadonlySet<string>): readonly Access[] {
     const read = readOf(step);
     if (read === undefined || !families.has(familyOf(read)) || (read.owner === undefined && !isShared(step, flow))) continue;
     // The probe stands before the statement, so the read must happen then.
-    if (!startsWithStatement(step, suspension) || isInBusyLoop(step, flow) || places.has(placeOperands(read))) continue;
+    if (!startsWithStatement(step, suspension) || !deservesProbe(read, flow) || places.has(placeOperands(read))) continue;
     places.add(placeOperands(read));
     reads.push(read);
   }

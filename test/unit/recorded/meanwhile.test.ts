@@ -137,6 +137,12 @@ describe('a failure shows', () => {
     ]);
   });
 
+  it('the timer that has replaced a variable between two ticks of an interval', async () => {
+    expect(Object.values(await factsOf('heartbeat.mjs')).flat()).toEqual([
+      expect.stringMatching(/^5: Concurrent calls used connection: a write by reconnect at heartbeat.mjs:5, and T later a read by .*:9\.$/),
+    ]);
+  });
+
   it('no field that calls have only signaled through, or have built on', async () => {
     expect(Object.keys(await factsOf('fields.mjs'))).toEqual(['Test "sends after close" failed.', 'Test "overwrites an entry" failed.']);
   });
@@ -223,4 +229,9 @@ it('the history of a field has its reads and writes', async () => {
     'a write, in close',
     'a read, in write',
   ]);
+});
+
+it('a failure has no next step if a warning names its cause', async () => {
+  const trace = await traceOf('missedEvent.mjs');
+  expect([collectFindings(trace).map(({ rule }) => rule), stepOf(trace)]).toEqual([['unhandled-rejection', 'late-listener'], null]);
 });

@@ -26,11 +26,21 @@ const reservedReports = 20_000;
 /** No finding needs the uses of fields, so their budget is small. */
 const maxUsesPerSecond = 20;
 const reservedUses = 200;
+const pauseSlots = 1024;
+const pauseNs = 100e6;
 const queueStep = contextSteps.indexOf('queue');
 
 export function createStateProbes(recorder: Recorder): StateProbes {
   const budgets = new SiteBudgets(recorder.clock, maxReportsPerSecond, 'accesses', reservedReports);
   const fieldBudgets = new SiteBudgets(recorder.clock, maxUsesPerSecond, 'repeats', reservedUses);
+  // In hot code, a site without budget costs only one comparison.
+  const pausedUntilNs = new Float64Array(pauseSlots);
+  const { clock } = recorder;
+  const takeUse = (site: number): boolean => {
+    const isTaken = recorder.hasFullDetail && fieldBudgets.take(site);
+    if (!isTaken) pausedUntilNs[site % pauseSlots] = clock.time + pauseNs;
+    return isTaken;
+  };
   const reportingTo =
     <Report>(receiver: { report(site: number, report: Report): void }) =>
     (site: number, report: Report): Report => {
@@ -41,7 +51,7 @@ export function createStateProbes(recorder: Recorder): StateProbes {
   return {
     N: (site) => (budgets.take(site) ? recorder.clock.time : 0),
     W: reportingTo(new Conflicts(recorder)),
-    A: (site) => recorder.hasFullDetail && fieldBudgets.take(site),
+    A: (site) => clock.time >= pausedUntilNs[site % pauseSlots]! && takeUse(site),
     B: reportingTo(new FieldUses(recorder)),
     // Without all pushes, a job could be taken for an earlier one with the same value.
     C: (site, report) =>
