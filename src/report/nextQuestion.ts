@@ -1,5 +1,6 @@
 // The next step of a run with values: the question whose answer leads from its problem to an origin.
 
+import { failuresOf } from '../analysis/meanwhile/failures.ts';
 import { timeOfEvidence } from '../analysis/findings/evidenceTime.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
@@ -24,10 +25,13 @@ const maxQuoted = 40;
 export function askAboutValues(log: ValueLog, [first]: readonly Finding[], hasGrowingMemory: boolean): NextStep | null {
   if (hasGrowingMemory) return askAboutProblem(log, first ?? findLeft(log.trace)[0], 1);
   const fact = meanwhileOf(log.trace)[0]?.facts[0];
+  const beside = fact && { location: fact.location, related: [] };
+  // The line of a wait that never ended does not show why.
+  const [preferred, other] = failuresOf(log.trace)[0]?.isHang ? [beside, first] : [first, beside];
   return (
     askAboutHang(log, first) ??
-    askAboutProblem(log, first, 1) ??
-    askAboutProblem(log, fact && { location: fact.location, related: [] }, 1) ??
+    askAboutProblem(log, preferred, 1) ??
+    askAboutProblem(log, other, 1) ??
     askAboutOutput(log, first === undefined && !hasFailed(log.trace)) ??
     askAboutProblem(log, first, 0)
   );

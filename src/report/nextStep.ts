@@ -3,6 +3,7 @@
 // Following the steps always ends. A question or a search is a last step, and each new recording adds a detail that the trace lacks. A
 // trace with values leads only to questions.
 
+import { observationsOf } from '../analysis/observations.ts';
 import { hasConcurrentCalls } from '../analysis/attribution/concurrentCalls.ts';
 import { packageAt, packageOfWait } from '../analysis/beneath/workBeneath.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
@@ -80,7 +81,10 @@ function stepForFailure(trace: Trace, evidence: Evidence): NextStep | null {
   if (facts.some(({ kind }) => kind === 'stall')) return hasUnnamedStall(trace, evidence) ? record('profile') : null;
 
   const met = facts[0]?.location ?? placeOfRace(evidence.findings);
-  if (met !== null) return isLeftSetting(trace, met) ? { kind: 'history', location: met } : stepForMeeting(trace, evidence, met);
+  // A search would say that a program passes which does not check its wrong result.
+  const canExplore = evidence.canExplore && (hasFailed(trace) || hasSymptom(trace, evidence.findings));
+  if (met !== null && isLeftSetting(trace, met)) return { kind: 'history', location: met };
+  if (met !== null) return stepForMeeting(trace, { ...evidence, canExplore }, met);
 
   const errors = evidence.findings.filter(({ severity }) => severity === 'error');
   const diagram = errors.length === 0 ? stepForCluster(trace) : null;
@@ -97,11 +101,20 @@ function namesCause(trace: Trace, finding: Finding): boolean {
 }
 
 function stepForUnknownCause(trace: Trace, evidence: Evidence): NextStep {
+  if (hasReadTooEarly(trace) && canSearch(trace, evidence)) return { kind: 'explore' };
   const hasOnlyExitCode = hasFailed(trace) && evidence.findings.every(({ severity }) => severity === 'information');
   if (!hasOnlyExitCode || !hasConcurrentCalls(trace)) return record('variables');
   // The calls have shared nothing that this trace shows. What they share inside of a package, only `--deep` records.
   if (awaitsPackage(trace)) return record('deep');
   return canSearch(trace, evidence) ? { kind: 'explore' } : record('variables');
+}
+
+/** Whether a call has thrown after it read a field that concurrent code assigns, but had not assigned yet. */
+function hasReadTooEarly(trace: Trace): boolean {
+  const uses = observationsOf(trace, 'fieldUsed');
+  const failed = new Set(failuresOf(trace).flatMap(({ task, isHang }) => (isHang ? [] : task)));
+  const written = new Set(uses.flatMap(({ isWrite, place }) => (isWrite ? place : [])));
+  return uses.some(({ task, place }) => failed.has(task) && !written.has(place)) && hasConcurrentCalls(trace);
 }
 
 function awaitsPackage(trace: Trace): boolean {

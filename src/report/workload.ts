@@ -61,7 +61,7 @@ function describeServer(trace: Trace, requests: RequestTime): Workload {
   const share = formatPercent(largest.ns / requests.ns);
   const summary = [
     t('{0} of the total time of {1} went into {2}.', share, counted, costOfPart(trace, largest)),
-    t('Meanwhile, {0} was busy {1} of the time.', threadName(trace, loads[0].thread), formatPercent(busyShare(loads[0]))),
+    t('Overall, {0} was busy {1} of the time.', threadName(trace, loads[0].thread), formatPercent(busyShare(loads[0]))),
     // The first sentence may have named that code already.
     ...(isOfSameCode(largest, loads[0]) ? [] : describeMainCode(trace, loads[0])),
   ].join(' ');

@@ -78,7 +78,7 @@ const modeTexts: Readonly<Record<FileMode, TranslatableText>> = {
   append: translatableText('opened to append'),
   update: translatableText('opened to write'),
   rename: translatableText('replaced by another file'),
-  remove: translatableText('its removal began'),
+  remove: translatableText('its removal or renaming began'),
   list: translatableText('its entries were requested'),
 };
 

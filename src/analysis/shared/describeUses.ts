@@ -58,7 +58,7 @@ export function deedOf(trace: Trace, { command, verb, step, mode, isOfFolder }: 
   if (command !== undefined) return statementName(trace, command);
   if (verb === 'close') return `${step}()`;
   if (isOfFolder) return translatableText('a removal of its folder');
-  if (mode === 'remove') return translatableText('a removal');
+  if (mode === 'remove') return translatableText('a removal or renaming');
   if (verb === 'lock') return translatableText('a request');
   return verb === 'read' ? translatableText('a read') : translatableText('a write');
 }
@@ -83,7 +83,10 @@ export function describeUse(trace: Trace, use: Use, rival: Use = use): Translata
 /** `reserve in POST /orders at stock.ts:7`. It names the request, test or thread only if `rival` has another one. */
 export function describeCaller(trace: Trace, use: Use, rival: Use = use): TextValue {
   const context = contextOf(trace, use, rival);
-  const caller = context === null ? functionOfUse(trace, use) : translatableText('{0} in {1}', functionOfUse(trace, use), context);
+  const name = functionOfUse(trace, use);
+  const isTwin = use.startNs > rival.startNs && use.task !== rival.task && name === functionOfUse(trace, rival);
+  const ofCall = isTwin ? translatableText('another call of {0}', name) : name;
+  const caller = context === null ? ofCall : translatableText('{0} in {1}', name, context);
   const location = lineOfUse(trace, use);
   return location === null ? caller : translatableText('{0} at {1}', caller, shortLocation(location));
 }

@@ -4,11 +4,13 @@
 // a coroutine or a callback writes it blindly, if one of them reads what any function writes blindly, or if it is reset to `null`. Other
 // names belong to synchronous code, which is often hot. For the same reason, a loop that never suspends has no probes.
 
+import { entryOf } from '../../model/entryOf.ts';
+import { bindingOf } from '../scopes.ts';
 import { closest, consumerOf, contains, isLoop, type Path, statementOf } from '../paths.ts';
 import { isArgument } from '../probePlaces.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
-import type { IndexedPath } from '../treeIndex.ts';
-import { type Access, isCall, readAt, type Write } from './accesses.ts';
+import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
+import { type Access, isAssigned, isCall, readAt, type Write } from './accesses.ts';
 import { familyOf, sharedWriteAt } from './findHazards.ts';
 import { type Flow, lastNameOfNode, receiverOf, suspends } from './flows.ts';
 import { placeOperands } from './places.ts';
@@ -33,7 +35,7 @@ export function findFieldUses(allFlows: readonly Flow[]): readonly FieldUse[] {
   const reads = flows.flatMap((flow) => readsOf(flow, isConcurrent(flow) ? written : reset));
   const concurrent = writes.filter(({ flow }) => isConcurrent(flow)).map(({ write }) => write);
   const contested = new Set([...concurrent, ...reads].map(familyOf));
-  const probed = writes.map(({ write }) => write).filter((write) => contested.has(familyOf(write)));
+  const probed = writes.map(({ write }) => write).filter((write) => contested.has(familyOf(write)) && mayBeRead(write, flows[0]!.file.tree));
   return [
     ...reads.map((access) => ({ access, subject: isCall(access) ? access.owner! : access.path.node, isWrite: false })),
     ...probed.map((access) => ({ access, subject: isCall(access) ? access.owner! : access.target, isWrite: true })),
@@ -52,6 +54,25 @@ function isConcurrent(flow: Flow): boolean {
 function deservesProbe({ owner, keys, path }: Access, flow: Flow): boolean {
   const isOwnState = keys.length === 0 && (owner === undefined || is(owner, 'ThisExpression'));
   return (isOwnState || isConcurrent(flow)) && !isInBusyLoop(path, flow);
+}
+
+/** False for a variable of this file, or a field of one, that the file only assigns. */
+function mayBeRead({ target, name, path, keys }: Write, tree: TreeIndex): boolean {
+  let root = target;
+  for (let owner = receiverOf(root); owner !== undefined; owner = receiverOf(root)) root = owner;
+  const isOfFile = is(root, 'Identifier') && bindingOf(root.name, path)?.kind === 'lexical';
+  return !isOfFile || keys.length > 0 || readNamesOf(tree).has(name);
+}
+
+const readNames = new WeakMap<TreeIndex, ReadonlySet<string>>();
+
+function readNamesOf(tree: TreeIndex): ReadonlySet<string> {
+  const isRead = (path: IndexedPath): boolean => {
+    const outer = path.parent!.node;
+    if (is(outer, 'ObjectProperty') && outer.key === path.node) return is(path.parent!.parent!.node, 'ObjectPattern');
+    return !isAssigned(is(outer, 'MemberExpression') && outer.property === path.node ? path.parent! : path);
+  };
+  return entryOf(readNames, tree, () => new Set(tree.all('Identifier').flatMap((path) => (isRead(path) ? path.node.name : []))));
 }
 
 function resets({ value }: Write): boolean {

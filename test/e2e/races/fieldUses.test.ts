@@ -10,23 +10,23 @@ import { record } from '../support/record.ts';
 const program = `const pending = new Map();
 const response = { set() {} };
 let current;
-let count = 0, isBusy;
+let count = 0, isBusy, unread;
 let position = 0;
 function parse(text) { position = text.length; return position; }
 async function serve(id, isUrgent) {
   current = id;
   pending.set(id, 1);
   response.set(id, 1);
-  count++; isBusy = true;
+  count++; isBusy = true; unread = id;
   for (let at = 0; at < 3; at++) current = at;
   await null;
   if (isUrgent && current) parse('');
   return pending.has(id);
 }
 await Promise.all([serve('a', false), serve('b', false)]);
-parse('text');`;
+parse(String(isBusy));`;
 
-it('records blind writes and certain reads, but no counter, repeated value, busy loop, synchronous code or method of another class', async () => {
+it('records blind writes and certain reads, but no counter, repeated or unread value, busy loop, synchronous code or method of another class', async () => {
   const { trace: path } = await record(['app.mjs'], { node: process.execPath, cwd: writeProject({ 'app.mjs': program }) });
   const { trace } = loadTrace(path);
   const uses = observationsOf(trace, 'fieldUsed').map(

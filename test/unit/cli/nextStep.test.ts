@@ -17,8 +17,8 @@ it('a race leads to the history of its line if no search can start the program',
   expect(stepOf(trace, { canExplore: false })).toMatchObject({ kind: 'history', location: { line: 7 } });
 });
 
-it('a race on a variable leads to its values instead, because its line has no history', () => {
-  expect(stepOf(storedTrace('read-await-write/example.ts'), { canExplore: false })).toMatchObject({ options: ['--variables'] });
+it('a lost update in a program that passes leads to its values, because a search would find no failure', () => {
+  expect(stepOf(storedTrace('read-await-write/example.ts'))).toMatchObject({ options: ['--variables'] });
 });
 
 it('a stall leads to CPU samples or to nothing, because other recordings check no stalls', () => {

@@ -133,7 +133,7 @@ describe('a failure shows', () => {
 
   it('an entry that a call has overwritten while its first writer was suspended', async () => {
     expect((await factsOf('fields.mjs'))['Test "overwrites an entry" failed.']).toEqual([
-      expect.stringMatching(/^32: Concurrent calls used sessions\[…\]: a write by requestAs at fields.mjs:32, and T later a write by /),
+      expect.stringMatching(/^32: Concurrent calls used sessions\[…\]: a write by requestAs at fields.mjs:32, and T later a write by another call of requestAs /),
     ]);
   });
 
@@ -234,4 +234,8 @@ it('the history of a field has its reads and writes', async () => {
 it('a failure has no next step if a warning names its cause', async () => {
   const trace = await traceOf('missedEvent.mjs');
   expect([collectFindings(trace).map(({ rule }) => rule), stepOf(trace)]).toEqual([['unhandled-rejection', 'late-listener'], null]);
+});
+
+it('an error after the read of a variable that a concurrent call has yet to assign leads to a search', async () => {
+  expect(stepOf(await traceOf('earlyRead.mjs'))).toEqual({ kind: 'explore' });
 });

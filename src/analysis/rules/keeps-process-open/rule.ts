@@ -1,5 +1,6 @@
 // The rule `keeps-process-open`: the handles because of which a process did not exit.
 
+import { isSimulated } from '../../../model/stored/machine.ts';
 import { taskCode } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
@@ -43,7 +44,7 @@ export const keepsProcessOpen: Rule = {
   help: [
     `Node.js runs as long as a server, socket, timer, worker, message port, file watcher, child process or reader of stdin is open. Stop the program with Ctrl+C, and the finding lists these handles with the lines that created them, also through a library. The rule also reports a timeout that delayed the exit by ${thresholds.minDelayNs.text} or more and then had no visible effect, such as the loser of a \`Promise.race\`.`,
     'Close each handle in a `finally` block or in an `after` hook of the tests. Call `unref()` on those that should not keep the process running.',
-    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server, or a worker that still serves a queue or a channel, gets none, because it is meant to stay. The exception is a server that never had a client, if the top-level code went on to await other work, and all of that has ended. A command of `--start` gets no finding when it is stopped, unless its tests have ended or it has outlived a signal that it handled. A UDP socket is a server if the program has called `bind` and listens for messages. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
+    'A stopped process gets a warning only if its tests had finished, or if it had handled a signal and still did not exit. Otherwise the finding is information, and a process with a listening server, or a worker that still serves a queue or a channel, gets none, because it is meant to stay. The exception is a server that never had a client, if the top-level code went on to await other work, and all of that has ended. A command of `--start`, or a simulated node, gets no finding when it is stopped, unless its tests have ended or it has outlived a signal that it handled. A UDP socket is a server if the program has called `bind` and listens for messages. Handles that no line of user code led to, and those from before a gap in the recording, are not listed.',
   ].join('\n\n'),
   severity: 'warning',
   thresholds,
@@ -63,8 +64,8 @@ export const keepsProcessOpen: Rule = {
   },
 };
 
-function isInCluster({ threads }: Trace, thread: ThreadIndex): boolean {
-  return (threads[thread].node?.start ?? -1) >= 0;
+function isInCluster({ header, threads }: Trace, thread: ThreadIndex): boolean {
+  return isSimulated(header) || (threads[thread].node?.start ?? -1) >= 0;
 }
 
 function describeStop(trace: Trace, { thread, overdue, handles }: Stop): Found {
