@@ -2,6 +2,7 @@
 
 import { omittedActivities } from '../analysis/activities/omittedRequests.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
+import { activityCode, spanCode } from '../model/codes.ts';
 import { hasOutcome, isFailure } from '../model/trace/hasOutcome.ts';
 import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -77,6 +78,12 @@ export function isFailedActivity({ spans }: Trace, span: SpanIndex): boolean {
   return isFailure(spans.kind[span], activityOutcomes[spans.outcome[span]]);
 }
 
+/** Translated. A test passes, and any other activity succeeds. */
+export function outcomeLabel({ spans }: Trace, span: SpanIndex): string {
+  const hasPassed = spans.kind[span] === spanCode.test && spans.outcome[span] === activityCode.succeeded;
+  return hasPassed ? t('passed') : t(activityOutcomes[spans.outcome[span]]);
+}
+
 /** The outcome of a lane's only activity, or else their number. Samples say nothing about the share that has failed. */
 export function activityFacts(
   { trace, activities }: { readonly trace: Trace; readonly activities: ActivityRows },
@@ -87,7 +94,7 @@ export function activityFacts(
   if (areSamples) return failed === 0 ? t('{0} recorded', formatCount(spans.length)) : t('{0} failed', formatCount(failed));
   if (spans.length === 1) {
     const outcome = activityOutcomes[trace.spans.outcome[spans[0]]];
-    return hasOutcome(trace.spans.kind[spans[0]], outcome) ? t(outcome) : trace.strings[trace.spans.detail[spans[0]]];
+    return hasOutcome(trace.spans.kind[spans[0]], outcome) ? outcomeLabel(trace, spans[0]) : trace.strings[trace.spans.detail[spans[0]]];
   }
   if (failed === 0) return `×${formatCount(spans.length)}`;
   const { byCall } = retriesOf(trace);

@@ -8,7 +8,7 @@ import { isWatched } from '../../analysis/coverage.ts';
 import { extentOfFlow } from '../../analysis/flows/flows.ts';
 import { observationsOf } from '../../analysis/observations.ts';
 import { tasksThatRanFor } from '../../analysis/workload/activityTime.ts';
-import { isFailedActivity } from '../../layout/activityRows.ts';
+import { isFailedActivity, outcomeLabel } from '../../layout/activityRows.ts';
 import { type ChosenRow, layoutChosenRows } from '../../layout/rows/ownRows.ts';
 import { itemKey } from '../../layout/rows/rowKey.ts';
 import type { ActivityList } from '../../layout/rows/rowLayout.ts';
@@ -19,7 +19,6 @@ import { servedKinds, spanCode } from '../../model/codes.ts';
 import { runDuration } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { activityOutcomes } from '../../model/vocabulary.ts';
 import { describeOmittedHandlers } from '../../report/activityCounts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -106,7 +105,7 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
     level: 0,
     facts: durationText(index, span),
     result: {
-      text: spans.status[span] > 0 ? statusOf(trace, span) : t(activityOutcomes[spans.outcome[span]]),
+      text: spans.status[span] > 0 ? statusOf(trace, span) : outcomeLabel(trace, span),
       isFailure: isFailedActivity(trace, span),
       isRefusal: !isFailedActivity(trace, span) && spans.status[span] >= firstErrorStatus,
     },

@@ -11,6 +11,7 @@ import { retriesOf } from '../../analysis/calls/retries.ts';
 import { placeOfActivity } from '../../analysis/flows/flowTree.ts';
 import { packageOfStall } from '../../analysis/stalls/stallFrames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
+import { outcomeLabel } from '../../layout/activityRows.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -134,9 +135,12 @@ function packageFacts({ trace }: TraceIndex, span: SpanIndex): Description['fact
 }
 
 /** Of a request or test: `failed · 503`. Of an imported slice: its arguments, if it has any. */
-function outcomePhrases({ trace: { spans, strings } }: TraceIndex, span: SpanIndex): Phrase[] {
+function outcomePhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
+  const { spans, strings } = trace;
   const outcome = activityOutcomes[spans.outcome[span]];
-  const text = [hasOutcome(spans.kind[span], outcome) && t(outcome), strings[spans.detail[span]]].filter(Boolean).join(' · ');
+  const text = [hasOutcome(spans.kind[span], outcome) && outcomeLabel(trace, span), strings[spans.detail[span]]]
+    .filter(Boolean)
+    .join(' · ');
   return text === '' ? [] : [{ text }];
 }
 

@@ -2,10 +2,10 @@
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { threadName } from '../../analysis/threadNames.ts';
+import { outcomeLabel } from '../../layout/activityRows.ts';
 import { spanName } from '../../layout/spanName.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
-import { activityOutcomes } from '../../model/vocabulary.ts';
 import type { SearchResult, Selection } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatDuration } from '../../text/format.ts';
@@ -60,7 +60,7 @@ function describeMatch(index: TraceIndex, selection: Selection, duration: string
     }
     case 'span': {
       const kind = spanKindLabel(spans.kind[at]);
-      const outcome = spans.lane[at] < 0 ? '' : ` · ${t(activityOutcomes[spans.outcome[at]])}`;
+      const outcome = spans.lane[at] < 0 ? '' : ` · ${outcomeLabel(trace, at)}`;
       return { title: (spans.lane[at] < 0 ? spanName : exactNameOf)(trace, at) || kind, facts: `${kind}${outcome} · ${duration}` };
     }
     case 'counter':

@@ -9,6 +9,7 @@ import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { lineOfCommand } from '../../analysis/databases/describeCommands.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
+import { outcomeLabel } from '../../layout/activityRows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { activityCode, spanCode } from '../../model/codes.ts';
@@ -18,7 +19,6 @@ import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
-import { activityOutcomes } from '../../model/vocabulary.ts';
 import type { TableColumn } from '../../protocol/activityTable.ts';
 import type { Phrase } from '../../protocol/selection.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
@@ -62,11 +62,12 @@ export function durationText(index: TraceIndex, span: SpanIndex): string {
 }
 
 /** `200`, `200, unfinished` or `failed, ECONNREFUSED`. */
-export function statusOf({ spans, strings }: Trace, span: SpanIndex): string {
+export function statusOf(trace: Trace, span: SpanIndex): string {
+  const { spans, strings } = trace;
   const [status, outcome] = [spans.status[span], spans.outcome[span]];
   const hasEnded = outcome === activityCode.succeeded || (outcome === activityCode.failed && status >= 400);
-  if (status > 0) return hasEnded ? String(status) : `${status}, ${t(activityOutcomes[outcome])}`;
-  return [t(activityOutcomes[outcome]), strings[spans.detail[span]]].filter(Boolean).join(', ');
+  if (status > 0) return hasEnded ? String(status) : `${status}, ${outcomeLabel(trace, span)}`;
+  return [outcomeLabel(trace, span), strings[spans.detail[span]]].filter(Boolean).join(', ');
 }
 
 /** The line that has sent a call or command. For a request or test: the function of its longest call, or else its handler or error. */

@@ -35,7 +35,7 @@ const findingsOf = ({ trace }: Pick<TraceIndex, 'trace'>): readonly string[] =>
 describe('activities', () => {
   it('have a lane for each final name, with more rows where they overlap', () => {
     const index = indexOf('1 adds', '2 other', '1 adds succeeded', '2 adds failed', '3 removes', '3 removes succeeded');
-    expect(rowsOf(index)).toEqual(['adds 1 of 2 failed', '', 'removes succeeded']);
+    expect(rowsOf(index)).toEqual(['adds 1 of 2 failed', '', 'removes passed']);
   });
 
   it('are found once by name, at their time and row', () => {

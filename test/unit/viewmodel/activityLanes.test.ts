@@ -77,7 +77,7 @@ it('failed tests come first with their error, however many tests follow them', (
   expect(linesOf(layoutOf(suite)).slice(0, 3)).toEqual([
     '200 of 300 | The table also lists the requests that have no lane.',
     'test 7 | failed | 1.00 ms | expected 1 to be 2',
-    'test 102 | succeeded | 1.00 ms | handle ran  1.00 ms',
+    'test 102 | passed | 1.00 ms | handle ran  1.00 ms',
   ]);
 });
 

@@ -55,7 +55,7 @@ describe('the table', () => {
     [{ sort: 'duration', isDescending: true }, ['GET /a', 'case 2', 'case 12']],
     [{ kind: 'test' }, ['case 12', 'case 2']],
     [{ onlyFailed: true }, ['GET /a']],
-    [{ filter: 'CASE succeeded > 10 ms' }, ['case 2']],
+    [{ filter: 'CASE passed > 10 ms' }, ['case 2']],
   ])('answers the query %j', async (query, names) => {
     expect(await cellsOf(source, query)).toEqual(names);
   });
