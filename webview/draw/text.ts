@@ -31,6 +31,6 @@ export function fitText(ctx: CanvasRenderingContext2D, text: string, width: numb
   if (full <= width) return text;
   // Estimated from the average letter width, which is much faster than measuring every possible length.
   const letters = Math.floor(((width - 8) / full) * text.length);
-  const start = startOfText(text, letters);
+  const start = startOfText(text, letters).trimEnd();
   return start.length < 3 ? '' : `${start}…`;
 }

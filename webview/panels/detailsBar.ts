@@ -5,6 +5,7 @@ import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
 import { type Child, element } from '../dom/element.ts';
 import { iconButton } from '../dom/icons.ts';
+import { keepNumbersWhole } from '../dom/wholeNumbers.ts';
 
 /** Only a view of this height has room for details that nobody has asked for. */
 const tallQuery = '(height >= 860px)';
@@ -47,7 +48,11 @@ export function createDetailsBar(panel: HTMLElement, tabs: HTMLElement, ...contr
   for (const tab of tabs.children) tab.addEventListener('click', () => restore(true), { capture: true });
   return {
     element: element('div', { class: 'details-bar', role: 'region', 'aria-label': t('Summary') }, tabs, summary, tools),
-    showSummary: (parts) => afterPress(summary, () => updatePage(summary, ...parts)),
+    showSummary: (parts) =>
+      afterPress(summary, () => {
+        updatePage(summary, ...parts);
+        keepNumbersWhole(summary);
+      }),
     open: () => restore(true),
     close: () => restore(false),
     onOpen: (listener) => void listeners.push(listener),

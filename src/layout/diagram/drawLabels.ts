@@ -25,6 +25,7 @@ const maxShortBand = 40;
 const maxEarlyMarkLength = 24;
 /** Below more rows, a label may be scrolled out of view. */
 const maxRowsInView = 10;
+const widestFontScale = 1.1;
 
 /** `hasHiddenOrder`: whether the range has an indirect arrow, drawn or not. */
 export function labelShapes(
@@ -194,14 +195,17 @@ function addNames(
 
 /** In logical time, those of some points. */
 function addTimes(room: LabelRoom, { axis }: Diagram, { dots }: DiagramSlice, frame: Frame, y: number): void {
+  // The width is only an estimate, and the edge must not cut a time.
+  const addTime = (label: string, left: number): boolean =>
+    left + widestFontScale * textWidth(label) <= frame.width && room.add(label, 'dim', [[left, y]]);
   if (axis === 'real') {
     for (const { at, label } of timeAxis(frame.fromX, frame.toX, (frame.width - frame.left) / 110).ticks)
-      if (at >= 0) room.add(label, 'dim', [[pixelOf(frame, at), y]]);
+      if (at >= 0) addTime(label, pixelOf(frame, at));
     return;
   }
   let [nextX, lastNs] = [Number.NEGATIVE_INFINITY, -1];
   for (const { x, timeNs } of dots) {
-    if (pixelOf(frame, x) < nextX || timeNs <= lastNs || !room.add(formatInstant(timeNs), 'dim', [[pixelOf(frame, x) - 4, y]])) continue;
+    if (pixelOf(frame, x) < nextX || timeNs <= lastNs || !addTime(formatInstant(timeNs), pixelOf(frame, x) - 4)) continue;
     [nextX, lastNs] = [pixelOf(frame, x) + 150, timeNs];
   }
 }

@@ -5,6 +5,8 @@ import { cutToWidth, type Frame, type Ink, type SignedShape, textWidth } from '.
 
 const gap = 6;
 const lineHeight = 12;
+/** Bold text is wider than its estimate, which matters at the right edge. */
+const boldScale = 1.15;
 
 export class LabelRoom {
   readonly shapes: SignedShape[] = [];
@@ -28,7 +30,7 @@ export class LabelRoom {
     const length = textWidth(shown);
     for (const [wanted, y] of shown === '' ? [] : places) {
       if (wanted > width || wanted + length < left) continue;
-      const x = Math.max(left + 2, Math.min(wanted, width - length));
+      const x = Math.max(left + 2, Math.min(wanted, width - (isBold ? boldScale * length : length)));
       const line = Math.floor(y / lineHeight);
       const covers = ([from, to, otherY]: readonly number[]): boolean =>
         x < to + gap && from < x + length + gap && Math.abs(y - otherY) < lineHeight;

@@ -5,12 +5,14 @@ import { runDuration } from '../../../src/model/trace/excerpt.ts';
 import { stoodStillNs } from '../../../src/model/trace/standstills.ts';
 import { hasErrors, type RunStory } from '../../../src/protocol/runStory.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
+import { countOfKind } from '../../../src/text/countOfKind.ts';
 import { describeTrigger } from '../../../src/text/describeTrigger.ts';
 import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { withProject } from '../../../src/text/runTitle.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../../dom/element.ts';
 import { type IconName, icon } from '../../dom/icons.ts';
+import { keepNumbersWhole, wholePart } from '../../dom/wholeNumbers.ts';
 import type { LiveState } from '../../state/following.ts';
 import { showDialog } from '../dialogs.ts';
 
@@ -38,7 +40,9 @@ export function createRunStatus(project: string): RunStatus {
   const noticeText = element('span', { role: 'status' });
   const notice = button({ class: 'notice', title: t('About this run'), hidden: true }, openDetails, icon('information'), noticeText);
   const showSummary = (): void => {
-    if (shown !== null) replaceChildren(summary, ...summaryOf(withVerdict(shown, story), story?.isFinal === true));
+    if (shown === null) return;
+    replaceChildren(summary, ...summaryOf(withVerdict(shown, story), story?.isFinal === true));
+    keepNumbersWhole(summary);
   };
   return {
     element: element('div', { class: 'run-status' }, title, values, status),
@@ -64,6 +68,7 @@ export function createRunStatus(project: string): RunStatus {
       summary.hidden = state !== null;
       const durationNs = shown?.standstills ? shown.durationNs : undefined;
       replaceChildren(recording, ...(state === null ? [] : recordingText(state, shown?.isSimulated, durationNs)));
+      keepNumbersWhole(recording);
     },
   };
 }
@@ -80,7 +85,8 @@ function withVerdict(overview: Overview, story: RunStory | null): Verdict {
   const { ended, failed, stopped, isSimulated } = overview;
   if (ended === null || stopped || story === null || !hasErrors(story.findings)) return overview;
   if (isSimulated) return { ...overview, failed: true };
-  return { ...overview, failed: true, ended: t('errors found'), ...(failed && { exit: ended }) };
+  const failedTests = overview.tally?.failedTests ? describeTests(overview) : null;
+  return { ...overview, failed: true, ended: failedTests ?? t('errors found'), ...(failed && { exit: ended }) };
 }
 
 /** A narrow header leaves this out. The dialog has it too. */
@@ -109,7 +115,8 @@ function summaryOf(overview: Verdict, isChecked: boolean): Child[] {
   const duration = pausedNs > 0 ? t('{0}, without {1} of pauses', ran, formatDuration(pausedNs)) : ran;
   const main = limits.length === 0 ? [duration] : [minor(`${duration} · `), element('span', { class: 'limits' }, limits.join(' · '))];
   const tests = describeTests(overview);
-  const facts = element('span', { class: 'counts' }, tests && `${tests} · `, ...main);
+  const ofTests = tests === null || tests === firstLine ? [] : [wholePart(tests), ' · '];
+  const facts = element('span', { class: 'counts' }, ...ofTests, ...main);
   return [
     icon(iconOf(overview, isChecked)),
     element('span', { class: overview.failed ? 'outcome failed' : 'outcome' }, firstLine, exit),
@@ -122,7 +129,8 @@ function summaryOf(overview: Verdict, isChecked: boolean): Child[] {
 function describeTests({ tally, isPartial, excerpt }: Overview): string | null {
   if (!tally?.tests || !tally.isExact || isPartial || excerpt !== null) return null;
   const { tests, failedTests = 0 } = tally;
-  return t('tests: {0} passed, {1} failed', formatCount(tests - failedTests), formatCount(failedTests));
+  if (failedTests === 0) return translateCount(tests, 'test passed', 'tests passed');
+  return t('{0} of {1} failed', formatCount(failedTests), countOfKind('test', tests));
 }
 
 function details(overview: Verdict): Child[] {
