@@ -9,6 +9,7 @@ import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount, translateText } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { iconButton } from '../../dom/icons.ts';
+import { keepNumbersWhole } from '../../dom/wholeNumbers.ts';
 import { sourceLink } from '../phrases.ts';
 import { badge, findingText } from './findingList.ts';
 import { nextStepButton } from './nextStepSection.ts';
@@ -30,9 +31,16 @@ export function verdictOf(story: RunStory): string {
   return findingCount === 0 ? noFindings : translateCount(findingCount, 'finding', 'findings');
 }
 
-/** A first finding that needs action takes the place of the verdict. */
-export function hasVerdictLine({ findings }: RunStory): boolean {
-  return findings.length === 0 || findings[0].severity === 'information';
+export function hasVerdictLine(story: RunStory): boolean {
+  return leadingFinding(story) === undefined;
+}
+
+/** The finding that takes the place of the verdict: one that needs action, or else one about the line where the time went. */
+function leadingFinding({ findings, headline, isAboutDuration }: RunStory): NumberedFinding | undefined {
+  const needsAction = findings.length > 0 && findings[0].severity !== 'information';
+  if (needsAction) return findings[0];
+  if (!isAboutDuration) return undefined;
+  return findings.find(({ location }) => location !== null && headline.includes(`(${shortLocation(location)})`));
 }
 
 /**
@@ -47,11 +55,10 @@ export function findingLine(
   actions: LineActions,
 ): Child[] {
   if (story === null) return [element('p', { class: 'verdict-line dim' }, t('Analyzing the trace'))];
-  const first = hasVerdictLine(story) ? undefined : story.findings[0];
-  const shown = story.findings.find(({ id }) => id === (selectedId ?? visitedId)) ?? first;
+  const shown = story.findings.find(({ id }) => id === (selectedId ?? visitedId)) ?? leadingFinding(story);
   const failed = failedRequestsLink(story, actions);
   const next = nextStepButton(story.next, actions);
-  if (shown === undefined) return [verdictLine(story, failed), next, arrows(story, -1, actions)];
+  if (shown === undefined) return [keepNumbersWhole(verdictLine(story, failed)), next, arrows(story, -1, actions)];
   return [
     oneFinding(shown, shown.id === selectedId, actions),
     failed,
@@ -123,7 +130,7 @@ function oneFinding(finding: NumberedFinding, isSelected: boolean, actions: Stor
     'div',
     { class: 'shown-finding', 'aria-current': isSelected && 'true' },
     badge(finding),
-    button(attributes, () => actions.showFinding(finding), element('span', {}, message)),
+    button(attributes, () => actions.showFinding(finding), keepNumbersWhole(element('span', {}, message))),
     location && sourceLink(location, actions.reveal, shortLocation(location)),
   );
 }
