@@ -14,6 +14,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import { isUserSource } from '../model/userCode.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
 import { isDetailed } from './activities/listActivities.ts';
+import { relaysMessages } from './relayedMessages.ts';
 import { countActivities } from './table/tableSpans.ts';
 
 type Traits = Pick<Overview, 'hasActivities' | 'opensInMessages' | 'hasSerialWrites'>;
@@ -28,9 +29,11 @@ export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
   const hasTests = countActivities(trace.spans).test > 0;
   const hasActivities = !openingOf(trace)?.view && (hasTests || servesClients(trace) || isWorker(trace) || isMostlyServer(trace));
   const hasRequests = countActivities(trace.spans).request > 0;
+  const mayBeRelay = !openingOf(trace)?.view && !hasTests && trace.threads.length > 3;
+  const isAmongNodes = opensInMessages(trace) || (mayBeRelay && relaysMessages(trace));
   return {
     ...(hasActivities && { hasActivities }),
-    ...(opensInMessages(trace) && { opensInMessages: true }),
+    ...(isAmongNodes && { opensInMessages: true }),
     ...(hasRequests && hasSerialWrites(trace) && { hasSerialWrites: true }),
   };
 });

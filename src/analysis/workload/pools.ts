@@ -2,7 +2,7 @@
 
 import { transportCode } from '../../model/codes.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { hasTests, opensInMessages } from '../nodes/aboutMessages.ts';
@@ -38,7 +38,8 @@ export const poolsOf: (trace: Trace) => readonly Pool[] = oncePerMatching((trace
 });
 
 /** A message between a thread and its creator. */
-interface PoolMessage {
+export interface PoolMessage {
+  readonly row: MessageIndex;
   readonly worker: ThreadIndex;
   /** Whether it goes to the worker. */
   readonly isJob: boolean;
@@ -58,7 +59,7 @@ export const poolMessagesOf: (trace: Trace) => readonly PoolMessage[] = oncePerM
     const from = threadOfEvent(trace, send);
     const to = threadOfEvent(trace, receive);
     const isJob = threads[to].creator === from;
-    if (isJob || threads[from].creator === to) found.push({ worker: isJob ? to : from, isJob, send, receive });
+    if (isJob || threads[from].creator === to) found.push({ row, worker: isJob ? to : from, isJob, send, receive });
   }
   return found;
 });
