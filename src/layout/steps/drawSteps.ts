@@ -50,7 +50,10 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
     ...textsOn(row).map(({ x, text }) => ({ x, width: frame.measure(text) + padding })),
     ...(stepsByRow.get(row) ?? []).map((step) => columnOf(step, frame)),
   ];
-  const texts = [...labels, ...captions, ...waits.flatMap((wait) => captionWait(wait, takenOn(wait.row), cycleLeft, frame))];
+  const ofWaits = waits
+    .map((wait) => withoutRepeatedAwait(wait, stepsByRow.get(wait.row) ?? []))
+    .flatMap((wait) => captionWait(wait, takenOn(wait.row), cycleLeft, frame));
+  const texts = [...labels, ...captions, ...ofWaits];
   return [
     ...(selected === undefined ? [] : [{ kind: 'box', ...columnOf(selected, frame), ink: 'accent', style: 'tinted' } as const]),
     ...heads.map((head) => underlineHead(head, frame)),
@@ -186,6 +189,13 @@ function drawWait({ row, fromX, readyX, toX }: Part<'waits'>, frame: StepFrame):
   return parts.filter(({ width }) => width > 0);
 }
 
+/** After a step that says `awaits`, the wait continues with `load()`. `steps`: those in view on its row. */
+function withoutRepeatedAwait(wait: Part<'waits'>, steps: readonly Part<'steps'>[]): Part<'waits'> {
+  const before = steps.findLast(({ fromX }) => fromX < wait.fromX);
+  const saysAwaits = before !== undefined && stepLabel(before) === t('awaits');
+  return saysAwaits ? { ...wait, target: wait.target.replace(/^await /, '') } : wait;
+}
+
 /** `others`: the texts and steps on its row, which come first. */
 function captionWait(
   wait: Part<'waits'>,
@@ -236,7 +246,8 @@ export function lineOfArrow(
   };
 }
 
-function inkOf({ message, fromRow }: Part<'arrows'>, { bars }: StepFrame): Ink {
+function inkOf({ message, fromRow, isFailure }: Part<'arrows'>, { bars }: StepFrame): Ink {
+  if (isFailure) return 'alarm';
   return message < 0 || fromRow < 0 ? 'dim' : { hue: bars[fromRow].hue, strength: 'fill' };
 }
 

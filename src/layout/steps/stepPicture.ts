@@ -103,6 +103,8 @@ export interface ShownArrow extends TimeRange {
   readonly toRow: number;
   /** Empty if a step names it. */
   readonly caption: string;
+  /** Set for a response that reports an error of its server. */
+  readonly isFailure?: true;
 }
 
 /** Consecutive steps of a thread that one queue has run, within one callback of the event loop and its jobs. */

@@ -21,6 +21,7 @@ import type { MessageLines } from './threadGeometry.ts';
 
 const maxLabels = 60;
 const maxNameLength = 40;
+const firstServerErrorStatus = 500;
 /** The label names the receiver as busy if it ran for this share of the message's time. */
 const minBusyShare = 0.8;
 
@@ -69,7 +70,8 @@ export function captionsOf(
   const clocks = options.showsClocks ? clocksOfMessages(trace, shown) : [];
   return shown.map((message, at) => {
     const [send = '', receive = ''] = clocks[at]?.map((clock) => (clock.length === 0 ? '' : `[${clock.join(', ')}]`)) ?? [];
-    return { send: `${nameOf(names.get(message) ?? '')} ${send}`.trim(), receive };
+    const isFailure = trace.messages.status[message] >= firstServerErrorStatus;
+    return { send: `${nameOf(names.get(message) ?? '')} ${send}`.trim(), receive, ...(isFailure && { isFailure }) };
   });
 }
 

@@ -68,8 +68,8 @@ export interface MessageLines extends ThreadLines {
   readonly message: Uint32Array;
   /** Of the first lines. */
   readonly labels: readonly string[];
-  /** In the swim-lanes, by line: the texts at its two ends. */
-  readonly captions?: readonly { readonly send: string; readonly receive: string }[];
+  /** In the swim-lanes, by line: the texts at its two ends, and whether it is a response that reports an error of its server. */
+  readonly captions?: readonly { readonly send: string; readonly receive: string; readonly isFailure?: true }[];
   /** Number of messages without a line, because there are more pairs of rows than lines. */
   readonly omitted: number;
 }

@@ -152,7 +152,7 @@ function attachMessages(
     const sender = latest !== undefined && (requestedNs !== undefined || fromNs <= latest.toNs) ? latest : undefined;
     const receiver = stepsByRow.get(toRow)?.find((step) => step.toNs >= receivedNs);
     const location = sourceLocation(trace, trace.events.source[trace.messages.send[message]] ?? 0);
-    const { send, receive } = captions[at];
+    const { send, receive, isFailure } = captions[at];
     if (sender !== undefined)
       entryOf(wordsByStep, sender, () => []).push({ atNs: requestedNs ?? fromNs, text: t('sends {0}', send), location });
     // The arrow of a nameless message says all that its receiver could.
@@ -161,7 +161,7 @@ function attachMessages(
     if (receiver !== undefined && received !== '')
       entryOf(wordsByStep, receiver, () => []).push({ atNs: receivedNs, text: t('receives {0}', received) });
     const caption = sender === undefined && receiver === undefined ? send : '';
-    return { message, fromRow, toRow, fromNs, toNs: Math.max(receivedNs, receiver?.fromNs ?? 0), caption };
+    return { message, fromRow, toRow, fromNs, toNs: Math.max(receivedNs, receiver?.fromNs ?? 0), caption, ...(isFailure && { isFailure }) };
   });
   return { arrows, wordsByStep };
 }

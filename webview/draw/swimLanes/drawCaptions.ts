@@ -6,7 +6,7 @@ import type { ArrowLines } from '../../../src/layout/threads/threadGeometry.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { middleOf, type Scale, xOf } from '../scale.ts';
 import { fitText, setFont } from '../text.ts';
-import type { VisibleMessages } from '../threads/drawMessages.ts';
+import { isFailedResponse, type VisibleMessages } from '../threads/drawMessages.ts';
 import type { MessagePath, Segment } from '../threads/messagePaths.ts';
 import { fitsAmong, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from '../threads/tags.ts';
 import { type Bar, barsAtEnd, barsOf, liesOn } from './barsUnderCaptions.ts';
@@ -87,7 +87,10 @@ export function drawCaptions(
     for (const text of hasClocks ? [whole] : shorterTexts(ctx, whole, Math.max(0, ...rooms))) {
       const width = tagWidth(ctx, text);
       const inLanes = laneEnds.flatMap((each) => placesInLane(ends[each].row, ends[each].x, { text, width }, scale));
-      const [best] = [...placesAlong(path, end, text, width, hasClocks ? clockReach : 1), ...inLanes]
+      const beside = [...placesAlong(path, end, text, width, hasClocks ? clockReach : 1), ...inLanes];
+      // Its color ties the name of a failure to its arrow, so it may cross that arrow to stay whole.
+      const places = isFailedResponse(lines, path) ? beside.map((place) => withinRightEdge(place, scale)) : beside;
+      const [best] = places
         .filter((place) => isFree(place) && !otherBars.some((bar) => liesOn(place.tag, bar)))
         .map((place) => ({ tag: place.tag, cost: costOf(place, own, ownBars) }))
         .sort((a, b) => a.cost - b.cost);
@@ -99,8 +102,7 @@ export function drawCaptions(
   for (const { lines, paths } of arrows)
     for (const end of bothEnds)
       for (const caption of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
-        const hue = lines.hue[caption.path.line];
-        write(findPlace(lines, end, caption), hue === grayHue ? theme.dim : theme.hues[hue].fill, true);
+        write(findPlace(lines, end, caption), colorOf(lines, caption.path, theme), true);
       }
   setFont(ctx, tagFont(theme));
   const calls = boxesOf(tile.calls, tile, scale);
@@ -111,6 +113,19 @@ export function drawCaptions(
   for (const label of tile.runLabels ?? []) write(freePlaceIn(label), theme.hues[label.hue].text, false);
   for (const label of tile.waitLabels ?? []) write(freePlaceIn(label), theme.foreground, theme.outlined);
   return tags;
+}
+
+function colorOf(lines: ArrowLines, path: MessagePath, theme: Theme): string {
+  if (isFailedResponse(lines, path)) return theme.alarm;
+  const hue = lines.hue[path.line];
+  return hue === grayHue ? theme.dim : theme.hues[hue].fill;
+}
+
+/** A place that begins beyond the edge stays there, because its arrow is out of view. */
+function withinRightEdge(place: Place, scale: Scale): Place {
+  const { tag } = place;
+  if (tag.left > scale.width) return place;
+  return { ...place, tag: { ...tag, left: Math.min(tag.left, scale.width - tag.width) } };
 }
 
 /** The whole text, the text without its untraced peer, and its start within `room`. */

@@ -49,11 +49,15 @@ export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: Vi
   }
 }
 
+export function isFailedResponse({ captions }: ArrowLines, { line }: MessagePath): boolean {
+  return captions?.[line].isFailure === true;
+}
+
 /** In the swim-lanes, an arrow is strong, and has a dot on the call that sends. */
 export function drawArrows(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages<ArrowLines>, theme: Theme): void {
   ctx.lineWidth = 1.5;
   for (const path of paths) {
-    setColor(ctx, theme.hues[lines.hue[path.line]].fill);
+    setColor(ctx, isFailedResponse(lines, path) ? theme.alarm : theme.hues[lines.hue[path.line]].fill);
     drawPath(ctx, path, true);
     drawHead(ctx, path.segments.at(-1)!, 1.5 * headLength);
     ctx.beginPath();

@@ -74,3 +74,13 @@ it('arrows that lie on each other have their names in the lanes of their own end
   const lanes = captionsOf(arrows).tags.map(({ top }) => [top, top + tagHeight].map((y) => Math.floor(y / 30)));
   expect(lanes).toEqual([0, 1, 2].map((at) => [4 + at, 4 + at]));
 });
+
+it('the name of a failed response is whole and in the color of errors, also at the right edge', () => {
+  const messages = { ...lines([470, 7, 470, 0]), captions: [{ send: '500 for GET /', receive: '', isFailure: true }] };
+  const bars = { from: rows.map(() => 0), to: rows.map(() => 425), row: [...rows.keys()] };
+  const written = [];
+  const recording = { ...ctx, fillText: (text) => written.push([text, recording.fillStyle]) };
+  const paths = messagePaths({ messages, originNs: 0 }, scale);
+  drawCaptions(recording, { ...emptyTile, slices: bars }, [{ lines: messages, paths }], scale, { ...theme, alarm: 'red' });
+  expect(written).toEqual([['500 for GET /', 'red']]);
+});

@@ -144,3 +144,12 @@ it.each([
   const outlines = shapes.filter(({ kind, ink }) => kind === 'box' && ['alarm', 'warning'].includes(ink));
   expect(new Set(outlines.map(({ ink }) => ink))).toEqual(new Set([expected]));
 });
+
+it('a wait does not repeat the word of the step that awaits', async () => {
+  const { picture, frame } = await frameOf('sequential-awaits/example.ts');
+  const texts = drawSteps(picture, { ...frame, width: 4 * frame.width }, noFocus).filter(({ kind }) => kind === 'text');
+  const textAfter = ({ x, y }) => texts.filter((other) => other.y === y && other.x > x).sort((a, b) => a.x - b.x)[0]?.text ?? '';
+  const captions = texts.filter(({ text }) => text === 'awaits').map(textAfter);
+  expect(captions).toContainEqual(expect.stringMatching(/^\w+\(\) /));
+  expect(captions.filter((text) => text.startsWith('await '))).toEqual([]);
+});
