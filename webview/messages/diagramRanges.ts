@@ -6,10 +6,15 @@ import type { Diagram, Extent } from '../../src/layout/diagram/diagram.ts';
 const scales = { narrower: 2.6, withFolds: 1.6, wider: 1.6 };
 
 /** `span`: the width of the view at the usual zoom. Null if the run is too long for it. */
-export function rangeOfWhole({ axis, toX, hasFolds }: Diagram, span: number): Extent | null {
-  if (axis !== 'logical' || toX > span * (hasFolds ? scales.withFolds : scales.narrower)) return null;
+export function rangeOfWhole(diagram: Diagram, span: number): Extent | null {
+  const { toX } = diagram;
+  if (!canShrinkTo(diagram, toX, span)) return null;
   // The last states need room for their labels.
   return { fromX: -0.5, toX: Math.max(span / scales.wider, toX * 1.04 + 2) };
+}
+
+function canShrinkTo({ axis, hasFolds }: Diagram, needed: number, span: number): boolean {
+  return axis === 'logical' && needed <= span * (hasFolds ? scales.withFolds : scales.narrower);
 }
 
 /** A small run as a whole. Otherwise a violation or failure with what led to it, or the first news with what followed. */
@@ -20,8 +25,12 @@ export function openingRange(diagram: Diagram, span: number): Extent {
   return rangeOfWhole(diagram, span) ?? part;
 }
 
-/** The columns shrink if that brings the outcome of a fault into view, with room for its label. */
-function rangeOfNews({ startX, outcomeX = startX, fromX }: Diagram, span: number): Extent {
+/** The columns shrink if that brings the start of the run or the outcome of a fault into view, with room for its label. */
+function rangeOfNews(diagram: Diagram, span: number): Extent {
+  const { startX, outcomeX = startX, fromX } = diagram;
+  const neededFromStart = (outcomeX - fromX) / 0.75;
+  if (canShrinkTo(diagram, neededFromStart, span)) return rangeAround(fromX, Math.max(span, neededFromStart), 0);
+
   const needed = (outcomeX - startX) / 0.65;
   if (needed > span && needed <= span * scales.narrower) return rangeAround(startX, needed, 0.15);
   return rangeAround(startX, span, startX === fromX ? 0 : 0.22);

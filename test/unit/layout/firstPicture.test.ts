@@ -6,6 +6,8 @@ import { inOrderOfCreation, nodeName, threadName } from '../../../src/analysis/t
 import { exportDiagram } from '../../../src/interchange/exportDiagram.ts';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions, findMore } from '../../../src/layout/diagram/diagram.ts';
+import { drawDiagram } from '../../../src/layout/diagram/drawDiagram.ts';
+import { textWidth } from '../../../src/layout/diagram/shapes.ts';
 import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
 import { transportCode } from '../../../src/model/codes.ts';
 import type { Invariant } from '../../../src/model/trace/nodes.ts';
@@ -216,6 +218,22 @@ describe('a run with states', () => {
     expect(statesInView({ ...traceOfAnnotations(run), invariants: [noAbort] })).toEqual({ texts: ['aborted'], ...more });
     expect(statesInView(traceOfAnnotations(run))).toEqual({ texts: ['idle', 'leader'], ...more });
     expect(statesInView(traceOfAnnotations(run.slice(0, 100)), 30)).toMatchObject({ hasEarlier: false, hasLater: false });
+  });
+
+  it('opens at its start if the change of its leader is in view from there', () => {
+    const steps = [...run.slice(0, 23), role('b', 'leader'), role('a', 'idle'), ...routine().slice(20, 170)];
+    expect(statesInView(traceOfAnnotations(steps), 30)).toMatchObject({ hasEarlier: false, hasLater: true });
+  });
+
+  it('has no time at the right edge, where a wider font would cut it', () => {
+    const trace = traceOfAnnotations(run.slice(0, 100));
+    const [{ diagram }, slice] = [diagramOf(trace), sliceOf(trace)];
+    for (let width = 400; width < 600; width += 10) {
+      const shapes = drawDiagram(diagram, slice, { fromX: 0, toX: 40, left: 60, width, rowHeight: 40, rows: 3 }, null);
+      const times = shapes.filter(({ kind, text }) => kind === 'text' && /^\d.*s$/.test(text));
+      expect(times.length).toBeGreaterThan(1);
+      expect(times.filter(({ x, text }) => x + 1.1 * textWidth(text) > width)).toEqual([]);
+    }
   });
 
   it('colors two leaders, although they outlast their follower', () => {
