@@ -50,7 +50,7 @@ async function showMessages(browser, name) {
 }
 
 async function findEvent(page, words) {
-  await page.locator('.diagram-tools input').fill(words);
+  await page.getByRole('searchbox').fill(words);
   await page.keyboard.press('Enter');
   await page.locator('.order-counts').waitFor();
 }

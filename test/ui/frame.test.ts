@@ -39,7 +39,7 @@ it('the picture of each view has two thirds of a low panel, and the tabs are in 
     await choose(view);
     await pressed().toContain(view);
     expect((await boxOf('.stage:visible')).height).toBeGreaterThanOrEqual(200);
-    expect(await page.getByRole('tab').count()).toBe(3);
+    expect(await page.getByRole('tab').count()).toBe(view === 'Messages' ? 4 : 3);
   }
 });
 
@@ -130,6 +130,47 @@ it('one switch chooses among the three views, and the axis of each has its own c
   await pressed().toEqual(['Overview', 'Axis: time']);
 });
 
+it('Messages has its search in the place of the other one, the same page Time, and the same summary', async () => {
+  const frameOf = async () => {
+    const summary = await page.locator('.details-bar:visible .details-summary').textContent();
+    await page.getByRole('tab', { name: 'Time' }).click();
+    const time = await page.getByRole('tabpanel', { name: 'Time' }).textContent();
+    await page.getByRole('button', { name: 'Close the details' }).click();
+    return { summary, time, search: await page.locator('.toolbar').getByRole('search').boundingBox() };
+  };
+  await page.locator('.timeline').press('Escape');
+  await waitForPaint(page);
+  const ofTimeline = await frameOf();
+  for (const view of ['Messages', 'Overview']) {
+    await choose(view);
+    await waitForPaint(page);
+    expect(await frameOf()).toEqual(ofTimeline);
+  }
+});
+
+it('the header, the line of findings and the summary keep each number in one piece with its unit', async () => {
+  const looseNumbers = await page.locator('.status, .shown-finding > .text, .details-summary > span').evaluateAll((lines) => {
+    const isOnePiece = (part: Element): boolean => getComputedStyle(part).display === 'inline-block';
+    const looseTexts = (node: Node): string[] => {
+      if (node instanceof Text) return [node.data];
+      return isOnePiece(node as Element) ? [] : [...node.childNodes].flatMap(looseTexts);
+    };
+    return lines.flatMap((line) => [...line.childNodes].flatMap(looseTexts)).filter((text) => /\d|^ m?s\b/.test(text));
+  });
+  expect(looseNumbers).toEqual([]);
+});
+
+it('the way back to all lanes has its whole label beside the table and the axis', async () => {
+  const { page: own } = await fixture.openSample({ viewport: { width: 922, height: 440 } });
+  await own.locator('.corner > button').evaluateAll((all: HTMLElement[]) => {
+    for (const each of all) each.hidden = false;
+  });
+  const back = own.getByRole('button', { name: 'All lanes' });
+  const [outer, label] = [(await back.boundingBox())!, (await back.locator('span').boundingBox())!];
+  expect(label.y + label.height).toBeLessThanOrEqual(outer.y + outer.height);
+  await own.close();
+});
+
 it('a run without findings has its verdict above the lanes, and its time below them', async () => {
   const clean = await openProgram('clean.mjs', `await new Promise((done) => setTimeout(done, 20));`);
   await clean.locator('.verdict-line strong', { hasText: /^No problems found/ }).waitFor();
@@ -206,11 +247,12 @@ await main();`;
   await slow.getByRole('button', { name: 'Axis: time' }).waitFor();
 });
 
-it('the header says how many tests have passed and failed', async () => {
+it('the header says how many tests have failed', async () => {
   const tests = await openProgram(
     'sums.test.mjs',
     `import test from 'node:test';
     for (const name of ['a', 'b', 'c']) test(name, () => { if (name === 'b') throw new Error('wrong'); });`,
   );
-  await tests.locator('.status', { hasText: 'tests: 2 passed, 1 failed' }).waitFor();
+  await tests.locator('.shown-finding').waitFor();
+  expect(await tests.locator('.status').innerText()).toMatch(/^1 of 3 tests failed · [\d.]+\sm?s$/);
 });

@@ -7,6 +7,7 @@ import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon, iconButton } from '../dom/icons.ts';
 import { type CommandId, type DiagramCommandId, tooltipOf } from '../input/commands.ts';
+import { searchFrame } from '../panels/search/searchBox.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import type { CurrentTrace } from '../view/currentTrace.ts';
 import type { ViewParts } from '../view/showTrace.ts';
@@ -17,6 +18,8 @@ import { showLegend } from './diagramLegend.ts';
 
 interface DiagramTools {
   readonly bar: HTMLElement;
+  /** Belongs into the header. */
+  readonly search: HTMLElement;
   readonly actions: Readonly<Partial<Record<CommandId, () => void>>>;
   reveal(): void;
   stopPlaying(): void;
@@ -102,9 +105,8 @@ export function createDiagramTools(
     createLauncherButton(control),
     createAcknowledgementButton(control),
     group(...steps),
-    find,
   );
-  return { bar, actions, reveal, stopPlaying: player.stop };
+  return { bar, search: searchFrame(find), actions, reveal, stopPlaying: player.stop };
 }
 
 /** It is there only if the run has acknowledgements, and says how many. */
@@ -165,7 +167,7 @@ function createFindField(
   const field = element('input', {
     type: 'search',
     maxlength: 200,
-    placeholder: t('Find a name, node or mark'),
+    placeholder: t('Search'),
     'aria-label': t('Find a name, node or mark'),
   });
   field.addEventListener('keydown', ({ key }) => {

@@ -9,8 +9,10 @@ import { type Child, element } from '../dom/element.ts';
 import { createTabs } from '../dom/tabs.ts';
 import { type CommandId, tooltipOf } from '../input/commands.ts';
 import { createDetailsBar, type DetailsBar } from '../panels/detailsBar.ts';
+import { runSummary } from '../panels/detailsSummary.ts';
 import { createAxisChoice } from '../panels/header/axisChoice.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
+import { currentStory, hasOtherStory } from '../state/currentStory.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { DiagramCanvas } from './diagramCanvas.ts';
@@ -31,6 +33,10 @@ import { withSimulation } from './simulationPanel.ts';
 export interface MessagesView {
   readonly element: HTMLElement;
   readonly diagram: HTMLElement;
+  /** Takes the place of the timeline's search in the header. */
+  readonly search: HTMLElement;
+  /** Empty until the timeline lends its own content. */
+  readonly timePage: HTMLElement;
   readonly control: DiagramControl;
   paint(): void;
   exportButtons(): readonly HTMLElement[];
@@ -46,7 +52,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const control = new DiagramControl(context.source, () => canvas.columns, isRunning, context.onError);
   const { editor, simulation } = context.host;
   const showMenus = createNodeMenus(canvas.overlay, (action, start) => editor?.actOnNode(action, start));
-  const { panel, details, showPages } = createPanel(parts, control);
+  const { panel, timePage, details, showPages } = createPanel(parts, control);
   const tools = createDiagramTools(parts, control, canvas, details.toggle);
   // The line of findings is above both views, and opens the details of both.
   const { bar } = parts.panels.side;
@@ -91,6 +97,8 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   return {
     element: root,
     diagram: canvas.element,
+    search: tools.search,
+    timePage,
     control,
     paint,
     exportButtons: () => exportButtons(parts, control, canvas),
@@ -105,23 +113,27 @@ function focusText(focus: DiagramFocus): string {
 
 interface Panel {
   readonly panel: HTMLElement;
+  readonly timePage: HTMLElement;
   readonly details: DetailsBar;
   showPages(): void;
 }
 
-type TabName = 'story' | 'event' | 'names';
+type TabName = 'story' | 'timeSpent' | 'event' | 'names';
 
 /** The tab Findings has the story of the run, Selection the selected event, and Messages the names and values. */
 function createPanel({ context, trace }: ViewParts, control: DiagramControl): Panel {
   const { editor, simulation } = context.host;
   const actions = createStoryActions(context);
-  const [story, event, names] = [false, true, true].map((hidden) => element('div', { class: 'page', hidden }));
+  const [story, timeSpent, event, names] = [false, true, true, true].map((hidden) => element('div', { class: 'page', hidden }));
   const turnTo = (tab: TabName): void => {
     tabs.select(tab);
-    for (const [name, page] of Object.entries({ story, event, names })) page.hidden = name !== tab;
+    for (const [name, page] of Object.entries({ story, timeSpent, event, names })) page.hidden = name !== tab;
     showPages();
   };
-  const tabs = createTabs({ story: [t('Findings'), story], event: [t('Selection'), event], names: [t('Messages'), names] }, turnTo);
+  const tabs = createTabs(
+    { story: [t('Findings'), story], timeSpent: [t('Time'), timeSpent], event: [t('Selection'), event], names: [t('Messages'), names] },
+    turnTo,
+  );
   tabs.setDisabled('event', true);
   control.store.subscribe(({ focus }, before) => {
     tabs.setDisabled('event', focus === null);
@@ -133,7 +145,7 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): Pa
     return withSimulation(withSilence(page, state, actions), state, control, simulation);
   };
   const fields = (): Child => fieldSection(trace.overview.fields, editor, trace.overview.unmatchedOptions);
-  const panel = element('div', { class: 'panel', tabindex: 0, role: 'group', 'aria-label': t('Details') }, story, event, names);
+  const panel = element('div', { class: 'panel', tabindex: 0, role: 'group', 'aria-label': t('Details') }, story, timeSpent, event, names);
   const details = createDetailsBar(panel, tabs.element);
   const showEvents = (): void => {
     const state = control.store.get();
@@ -143,14 +155,20 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): Pa
     emptied.replaceChildren();
     updatePage(filled, ...pageOf(event.hidden ? { ...state, focus: null } : state));
     if (hadFocus) panel.focus({ preventScroll: true });
-    const summary = state.focus === null ? story.querySelector('.headline')?.textContent : focusText(state.focus);
-    details.showSummary([element('span', {}, summary ?? '')]);
   };
+  const showSummary = (): void => {
+    const { focus } = control.store.get();
+    const run = currentStory(context.store.get());
+    const ofRun = run === null ? '' : runSummary(run);
+    details.showSummary([element('span', {}, focus === null ? ofRun : focusText(focus))]);
+  };
+  context.store.subscribe((now, before) => hasOtherStory(now, before) && showSummary());
   function showPages(): void {
     tabs.setCount('story', formatCount(context.store.get().story?.findingCount ?? 0));
     tabs.setCount('names', formatCount(countShownMessages(control.store.get().diagram?.names ?? [])));
+    showSummary();
     afterPress(panel, showEvents);
     afterPress(names, () => updatePage(names, nameSection(control), fields()));
   }
-  return { panel, details, showPages };
+  return { panel, timePage: timeSpent, details, showPages };
 }

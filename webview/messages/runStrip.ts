@@ -29,7 +29,8 @@ export function createRunStrip(control: DiagramControl, trace: CurrentTrace): HT
       const lanes = Math.max(1, ...diagram.highlights.map(({ lane }) => lane + 1));
       track.style.minHeight = `${Math.min(lanes, maxLabeledLanes) * laneHeight}px`;
       const highlights = diagram.highlights.map(({ fromNs, toNs, text, hue, lane }) => {
-        const part = place(element('span', { class: 'highlight', title: text }, lanes > maxLabeledLanes ? null : text), fromNs, toNs);
+        const words = lanes > maxLabeledLanes ? [] : text.split(/ (?=· )/).map((each) => element('span', {}, each));
+        const part = place(element('span', { class: 'highlight', title: text }, ...words), fromNs, toNs);
         Object.assign(part.style, { background: cssHue(hue, 'waiting'), top: `${(100 * lane) / lanes}%`, height: `${94 / lanes}%` });
         return part;
       });

@@ -109,7 +109,8 @@ export class ViewSwitch {
       this.#view.control.store.subscribe(this.#onChange);
     }
     frame.cover(isShown ? this.#view.element : null);
-    panels.toolbar.showMessagesShown(isShown);
+    panels.toolbar.showMessages(isShown ? this.#view.search : null);
+    panels.side.lendTimePage(isShown ? this.#view.timePage : null);
     panels.viewChoice.showMessagesShown(isShown);
     if (isShown) this.#refresh();
     else this.#view.stopPlaying();

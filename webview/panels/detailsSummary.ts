@@ -45,7 +45,8 @@ function adviceOf(state: ViewState): string | null {
   return suggestion ? translateText(suggestion) : null;
 }
 
-function runSummary(story: RunStory): string {
+/** The headline, unless it is above the picture, and the last output. */
+export function runSummary(story: RunStory): string {
   const isHeadlineAbove = hasVerdictLine(story) && isHeadlineVerdict(story);
   const output = story.lastOutput === null ? [] : [t('Last output: “{0}”', story.lastOutput.text)];
   return [...(isHeadlineAbove ? [] : [story.headline]), ...output].join(' · ');

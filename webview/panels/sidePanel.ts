@@ -26,6 +26,8 @@ export interface SidePanel {
   readonly computed: Readonly<Record<'run' | 'area' | 'selection', HTMLElement>>;
   /** The same for the sections about recorded values. */
   readonly values: Readonly<Record<'run' | 'selection', HTMLElement>>;
+  /** Moves the content of the tab Time into a page of another view; null brings it back. */
+  lendTimePage(page: HTMLElement | null): void;
 }
 
 /** The page of the tab Selection; null if it has none. */
@@ -115,6 +117,7 @@ export function createSidePanel({ store, selecting, asking, links }: ViewContext
     bar,
     pages,
     values,
+    lendTimePage: (page) => (page ?? time).append(...pages.time.parentElement!.children),
     computed: { run: element('div'), area: element('div'), selection: element('div') },
   };
 }

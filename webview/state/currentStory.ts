@@ -32,6 +32,10 @@ export function currentStory({ story, isStoryOutdated, tally }: Pick<ViewState, 
   return { ...rest, tally, headline, noFindings: checked, isAllClear: false };
 }
 
+export function hasOtherStory(now: ViewState, before: ViewState): boolean {
+  return now.story !== before.story || now.isStoryOutdated !== before.isStoryOutdated || now.tally !== before.tally;
+}
+
 function totalOf(tally: Tally | undefined): number {
   return tally === undefined ? 0 : tally.served.reduce((sum, { count }) => sum + count, tally.tests);
 }

@@ -46,7 +46,8 @@ export function showSummaries(context: SummaryContext, panel: SidePanel, setQuer
     refresh(live) {
       for (const part of [lane, area, ofRun, ofArea, ...Object.values(computed)]) part.refresh(live);
     },
-    applyTheme: () => void paintHistograms(panel.element, context.theme.colors).catch(context.onError),
+    // The page Time can be in the panel of the Messages view.
+    applyTheme: () => void paintHistograms(document.body, context.theme.colors).catch(context.onError),
   };
 }
 

@@ -14,7 +14,7 @@ import { findingsPage, timePage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import { currentFinding } from '../state/currentFinding.ts';
-import { currentStory } from '../state/currentStory.ts';
+import { currentStory, hasOtherStory } from '../state/currentStory.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
@@ -51,10 +51,6 @@ export function showStory(context: ViewContext, { side, commands, table }: ViewP
     );
   });
   return createFindingLine(context, { ...actions, openDetails: side.bar.open, showFailed: table.showFailed });
-}
-
-function hasOtherStory(now: ViewState, before: ViewState): boolean {
-  return now.story !== before.story || now.isStoryOutdated !== before.isStoryOutdated || now.tally !== before.tally;
 }
 
 function createFindingLine({ store, host }: ViewContext, actions: LineActions): HTMLElement {

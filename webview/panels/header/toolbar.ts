@@ -44,7 +44,8 @@ export interface Toolbar {
     readonly canFitSelection: boolean;
   }): void;
   showHostCommands(shown: readonly HostCommand[]): void;
-  showMessagesShown(isShown: boolean): void;
+  /** @param search - that of the Messages view; null while the timeline is shown */
+  showMessages(search: HTMLElement | null): void;
   /** @param state - null hides the commands for live traces */
   showRecordingState(state: { readonly following: boolean; readonly paused: boolean } | null): void;
 }
@@ -64,10 +65,13 @@ export function createToolbar(
   const hostTools = element('div', { class: 'host-tools' }, ...buttons.values());
   const [follow, pause] = [item('follow'), item('pause')];
   follow.hidden = pause.hidden = true;
+  let shownSearch = parts.search;
   return {
     element: element('header', { class: 'toolbar' }, parts.status, parts.views, parts.search, hostTools, menu),
-    showMessagesShown(isShown) {
-      for (const [id, each] of items) if (!isInBothViews(id)) each.hidden = isShown;
+    showMessages(search) {
+      for (const [id, each] of items) if (!isInBothViews(id)) each.hidden = search !== null;
+      shownSearch.replaceWith(search ?? parts.search);
+      shownSearch = search ?? parts.search;
     },
     showHostCommands(shown) {
       for (const [id, each] of [...buttons, ...further]) each.hidden = !shown.includes(id);

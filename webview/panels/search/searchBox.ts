@@ -42,9 +42,7 @@ export class SearchBox {
       this.setQuery('');
       actions.leave();
     });
-    const key = element('kbd', { 'aria-hidden': 'true' }, '/');
-    const parts = [icon('search'), input, key, results.count, this.#rowsButton, clear, results.list];
-    this.element = element('div', { class: 'search', role: 'search' }, ...parts);
+    this.element = searchFrame(input, results.count, this.#rowsButton, clear, results.list);
     input.addEventListener('input', () => {
       clearTimeout(this.#typingTimer);
       this.#typingTimer = setTimeout(() => void this.#searchNow().catch(actions.onError), typingDelayMs);
@@ -132,4 +130,10 @@ function createInput(): HTMLInputElement {
     spellcheck: 'false',
     autocomplete: 'off',
   });
+}
+
+/** The look of the search in the header, which both views share. */
+export function searchFrame(input: HTMLInputElement, ...controls: readonly HTMLElement[]): HTMLElement {
+  const key = element('kbd', { 'aria-hidden': 'true' }, '/');
+  return element('div', { class: 'search', role: 'search' }, icon('search'), input, key, ...controls);
 }
