@@ -203,6 +203,19 @@ it('a paragraph of the panel does not continue in another column', async () => {
   expect(pieces).toBe(1);
 });
 
+it('a chip of the strip leaves out the words that do not fit', async ({ onTestFinished }) => {
+  onTestFinished(() => page.setViewportSize({ width: 900, height: 500 }));
+  await page.setViewportSize({ width: 900, height: 700 });
+  const chip = page.locator('.run-strip .highlight').first();
+  const partsAt = (width: number) =>
+    chip.evaluate((each: HTMLElement, pixels) => {
+      each.style.width = `${pixels}px`;
+      const { bottom } = each.getBoundingClientRect();
+      return [...each.children].filter((part) => part.getBoundingClientRect().top < bottom - 1).map((part) => part.textContent);
+    }, width);
+  expect([await partsAt(6), await partsAt(30)]).toEqual([[], ['a']]);
+});
+
 it('PNG saves the picture', async () => {
   await page.keyboard.press('Shift+E');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'PNG' }).click()]);
