@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { record } from '../e2e/support/record.ts';
 import { makeFolder } from '../e2e/support/runs.ts';
+import { openDetails } from '../support/openDetails.ts';
 import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
 
 let fixture: UiFixture;
@@ -36,6 +37,7 @@ it('a button counts the empty replies, shows them, and hides them again', async 
 
 it('the panel of a silent cluster lists where its nodes wait, and one click adds its launcher', async () => {
   const page = await openMessagesOf('droppedToken');
+  await openDetails(page, 'messages');
   const waits = page.locator('.messages section', { hasText: 'No message in the last' }).getByRole('listitem');
   await expect.poll(() => waits.count(), { timeout: timeoutMs }).toBe(2);
   await page.getByRole('button', { name: 'Show the launcher droppedToken' }).click();
