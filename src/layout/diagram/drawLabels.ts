@@ -97,6 +97,7 @@ export function labelShapes(
     if (mark.text.length > maxEarlyMarkLength) addMark(mark) || addMark({ ...mark, text: `${mark.text.slice(0, maxEarlyMarkLength)}…` });
   for (const { kind, x, row, text } of slice.dots) if (kind === 'end' || kind === 'exit') room.add(text, 'dim', around(x, row, text));
   addLinkLabels(room, slice, frame);
+  explainDoubt(room, slice, frame);
   addTimes(room, diagram, slice, frame, top);
   return [...clocks, ...room.shapes];
 }
@@ -145,10 +146,25 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
       cutToWidth(band.text, width + 8);
     const places: [number, number][] = [[x + 2, y + labelOffset]];
     if (frame.clockLength) places.push([x + 2, y - labelOffset]);
+    if (band.toX >= endX && band.hue !== grayHue) places.push([x + width + 6, y]);
     // Text is hard to read on hatching.
     if (free !== undefined) places.splice(band.isDown ? 1 : 0, 0, [free + 10, y]);
     [text, text.split(' · ')[0]].some((each) => room.add(each, band.isDown ? 'alarm' : 'foreground', places, band.hue !== grayHue));
   }
+}
+
+/** Beside one of the question marks. */
+function explainDoubt(room: LabelRoom, { arrows }: DiagramSlice, frame: Frame): void {
+  const text = t('arrival not recorded');
+  const places = arrows.flatMap((arrow): [number, number][] => {
+    if (!arrow.isInDoubt) return [];
+    const [x, y] = pathOfArrow(arrow, frame).slice(-2);
+    return [
+      [x + 10, y],
+      [x - 10 - textWidth(text), y],
+    ];
+  });
+  room.add(text, 'dim', places);
 }
 
 /** Halfway to the next row. An end has its label at its point. */

@@ -81,7 +81,7 @@ describe.each(nodes)('messages under Node $version', ({ path }) => {
         `from 127.0.0.1:${echoPort}: tcp - peerNotTraced`,
         `from 127.0.0.1:${httpPort}: http 200 for GET /item peerNotTraced`,
         `from stdout of process ${pid}: pipe - peerNotTraced`,
-        `to 127.0.0.1:${echoPort}: tcp untracedPeers.mjs:19 peerNotTraced`,
+        `to 127.0.0.1:${echoPort}: tcp hello peerNotTraced`,
         `to 127.0.0.1:${httpPort}: http GET /item peerNotTraced`,
       ].sort(),
     );

@@ -181,7 +181,7 @@ describe('packaged extension', () => {
     await page.locator('.getting-started-step[data-step-id$="#run"]').click();
     const button = page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' });
     await button.click();
-    const timeline = await workbench.timeline('.shown-finding:has-text("never settled")');
+    const timeline = await workbench.timeline('.shown-finding:has-text("An update of total was lost")');
     expect(await page.locator('.gettingStartedContainer').isVisible()).toBe(true);
     await timeline.locator('.status .outcome').waitFor();
     await page.locator('.complete[data-done-step-id$="#run"]').waitFor();

@@ -58,7 +58,8 @@ class FileAccessMarks {
   begin(file: string, mode: FileMode): boolean {
     const hasNoRecord = !this.#recorder.hasFullDetail && !opensFile(mode);
     if (hasNoRecord || isInPackage(file)) return false;
-    for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return false;
+    for (let index = 0; index < this.#foreignFolders.length; index++)
+      if ((file + sep).startsWith(this.#foreignFolders[index]!)) return false;
     if (mode === 'read' && isLoaderFile(file)) return this.#noteModule(file);
     if (!this.#accesses.take(this.#recorder.clock.time)) return refuse('files') ?? false;
     if (!this.#recorder.hasFullDetail) return true;
