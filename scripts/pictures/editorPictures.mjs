@@ -90,7 +90,7 @@ async function askAboutTotal(workbench) {
   await workbench.open('orders.ts');
   await workbench.execute('workbench.action.closeSidebar', 'workbench.action.newGroupRight');
   await workbench.open('shop.ctrace');
-  const timeline = await workbench.timeline('.shown-finding');
+  const timeline = await workbench.timeline('.status .outcome');
   await openDetails(timeline);
   await selectMatch(timeline, 'placeOrder "id: 12"', 0);
   await timeline.getByRole('button', { name: 'return 1500' }).click();

@@ -1,5 +1,6 @@
 // The picture of each template: the messages or the threads of its example, during the story in its README.
 
+import { openDetails } from '../../test/support/openDetails.ts';
 import { chooseAxis } from '../../test/support/pageMenus.ts';
 import { recordTemplate } from './recordings.mjs';
 import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
@@ -26,9 +27,6 @@ const diagrams = {
 
 const width = 1200;
 
-/** In a lower view, the details of the Messages view would be closed. */
-const minDiagramHeight = 625;
-
 async function showThreads(browser, name) {
   const { zoomTo, rows = threadRows } = timelines[name];
   const page = await openTimeline(browser, recordTemplate(name), { width, height: 1100, zoomTo });
@@ -40,7 +38,7 @@ async function showThreads(browser, name) {
 
 async function showMessages(browser, name) {
   const { nodes, find, select = find } = diagrams[name];
-  const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: Math.max(minDiagramHeight, 200 + 85 * nodes) });
+  const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: 200 + 85 * nodes });
   if (select !== undefined) await findEvent(page, select);
   if (find === undefined) {
     await chooseAxis(page, 'Time');
@@ -52,7 +50,7 @@ async function showMessages(browser, name) {
 async function findEvent(page, words) {
   await page.getByRole('searchbox').fill(words);
   await page.keyboard.press('Enter');
-  await page.locator('.order-counts').waitFor();
+  await page.locator('.order-counts').waitFor({ state: 'attached' });
 }
 
 export const templatePictures = Object.fromEntries([
@@ -62,7 +60,8 @@ export const templatePictures = Object.fromEntries([
 
 /** The picture of the Messages view in the manual. */
 export async function raftElection(browser) {
-  const page = await openMessages(browser, recordTemplate('raft'), { width: 1400, height: 680 });
+  const page = await openMessages(browser, recordTemplate('raft'), { width: 1400, height: 800 });
   await findEvent(page, 'candidate · term 2');
+  await openDetails(page, 'messages');
   return takeScreenshot(page);
 }

@@ -1,9 +1,9 @@
 // The next step of a run with values: the question whose answer leads from its problem to an origin.
 
-import { failuresOf } from '../analysis/meanwhile/failures.ts';
 import { timeOfEvidence } from '../analysis/findings/evidenceTime.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import { findLeft } from '../analysis/left/findLeft.ts';
+import { failuresOf } from '../analysis/meanwhile/failures.ts';
 import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';
 import { askWhy } from '../analysis/origins/askWhy.ts';
 import { isOutput } from '../analysis/origins/findRows.ts';

@@ -3,7 +3,6 @@
 // Following the steps always ends. A question or a search is a last step, and each new recording adds a detail that the trace lacks. A
 // trace with values leads only to questions.
 
-import { observationsOf } from '../analysis/observations.ts';
 import { hasConcurrentCalls } from '../analysis/attribution/concurrentCalls.ts';
 import { packageAt, packageOfWait } from '../analysis/beneath/workBeneath.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
@@ -14,6 +13,7 @@ import { findLeftSettings } from '../analysis/meanwhile/leftSettings.ts';
 import { meanwhileOf } from '../analysis/meanwhile/meanwhile.ts';
 import { objectsSeemToExchange } from '../analysis/nodes/exchangeSigns.ts';
 import { findLikelyValues } from '../analysis/nodes/likelyValues.ts';
+import { observationsOf } from '../analysis/observations.ts';
 import { isSameLine } from '../analysis/races/raceFindings.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { hasCpuSamples } from '../analysis/time/cpuSamples.ts';

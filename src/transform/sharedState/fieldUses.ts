@@ -5,9 +5,9 @@
 // names belong to synchronous code, which is often hot. For the same reason, a loop that never suspends has no probes.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { bindingOf } from '../scopes.ts';
 import { closest, consumerOf, contains, isLoop, type Path, statementOf } from '../paths.ts';
 import { isArgument } from '../probePlaces.ts';
+import { bindingOf } from '../scopes.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import { type Access, isAssigned, isCall, readAt, type Write } from './accesses.ts';
@@ -35,7 +35,9 @@ export function findFieldUses(allFlows: readonly Flow[]): readonly FieldUse[] {
   const reads = flows.flatMap((flow) => readsOf(flow, isConcurrent(flow) ? written : reset));
   const concurrent = writes.filter(({ flow }) => isConcurrent(flow)).map(({ write }) => write);
   const contested = new Set([...concurrent, ...reads].map(familyOf));
-  const probed = writes.map(({ write }) => write).filter((write) => contested.has(familyOf(write)) && mayBeRead(write, flows[0]!.file.tree));
+  const probed = writes
+    .map(({ write }) => write)
+    .filter((write) => contested.has(familyOf(write)) && mayBeRead(write, flows[0]!.file.tree));
   return [
     ...reads.map((access) => ({ access, subject: isCall(access) ? access.owner! : access.path.node, isWrite: false })),
     ...probed.map((access) => ({ access, subject: isCall(access) ? access.owner! : access.target, isWrite: true })),

@@ -168,7 +168,7 @@ describe('a debug session', () => {
   });
 
   it('stops when a message like the selected one is received', async () => {
-    await selectBySearch('kind:message', 'debugged.ts:26');
+    await selectBySearch('kind:message', 'first');
     await addBreakpoint('this message is received', 17);
     await controlsAt(18).getByRole('button', { name: 'Continue' }).press('Enter');
     await waitForStop('serve #2');

@@ -47,8 +47,7 @@ it('a large trace shows its first part with a banner, then the complete timeline
   await page.goto(`file://${file}`);
   await page.waitForFunction(() => performance.getEntriesByName('timeline indexed').length > 0);
   expect(await page.evaluate(() => (window as unknown as { loadingStates: string[] }).loadingStates)).toEqual(['part', 'whole']);
-  const tasks = Number((await page.locator('.status .counts').textContent())!.match(/([\d,]+) tasks/)![1].replaceAll(',', ''));
-  expect(tasks).toBeGreaterThan(calls);
+  await page.locator('.labels .row', { hasText: `×${calls.toLocaleString('en')}` }).waitFor();
   const names = await page.evaluate(() => performance.getEntries().map(({ name }) => name));
   expect(names.filter((name) => name.startsWith('timeline '))).toEqual(
     expect.arrayContaining(['timeline first frame', 'timeline sharp', 'timeline indexed']),

@@ -133,7 +133,9 @@ describe('a failure shows', () => {
 
   it('an entry that a call has overwritten while its first writer was suspended', async () => {
     expect((await factsOf('fields.mjs'))['Test "overwrites an entry" failed.']).toEqual([
-      expect.stringMatching(/^32: Concurrent calls used sessions\[…\]: a write by requestAs at fields.mjs:32, and T later a write by another call of requestAs /),
+      expect.stringMatching(
+        /^32: Concurrent calls used sessions\[…\]: a write by requestAs at fields.mjs:32, and T later a write by another call of requestAs /,
+      ),
     ]);
   });
 

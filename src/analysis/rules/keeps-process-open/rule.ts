@@ -1,7 +1,7 @@
 // The rule `keeps-process-open`: the handles because of which a process did not exit.
 
-import { isSimulated } from '../../../model/stored/machine.ts';
 import { taskCode } from '../../../model/codes.ts';
+import { isSimulated } from '../../../model/stored/machine.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
