@@ -77,7 +77,7 @@ export function runCommandLine(cwd, ...args) {
 /** Follows a tutorial, and returns the path of the trace `name` that it has written. */
 export async function recordTutorial(tutorial, name) {
   const project = join(mkdtempSync(join(tmpdir(), 'pictures-')), tutorial);
-  const trace = join(folder, name);
+  const trace = join(folder, `${tutorial}-${name}`);
   try {
     mkdirSync(project);
     if (!existsSync(trace)) {

@@ -35,12 +35,14 @@ export function hasVerdictLine(story: RunStory): boolean {
   return leadingFinding(story) === undefined;
 }
 
-/** The finding that takes the place of the verdict: one that needs action, or else one about the line where the time went. */
-function leadingFinding({ findings, headline, isAboutDuration }: RunStory): NumberedFinding | undefined {
+/** The finding that takes the place of the verdict: one that needs action, one about the line where the time went, or any if there is no verdict. */
+function leadingFinding(story: RunStory): NumberedFinding | undefined {
+  const { findings, headline, isAboutDuration } = story;
   const needsAction = findings.length > 0 && findings[0].severity !== 'information';
   if (needsAction) return findings[0];
   if (!isAboutDuration) return undefined;
-  return findings.find(({ location }) => location !== null && headline.includes(`(${shortLocation(location)})`));
+  const ofMainPart = findings.find(({ location }) => location !== null && headline.includes(`(${shortLocation(location)})`));
+  return ofMainPart ?? (isHeadlineVerdict(story) ? undefined : findings[0]);
 }
 
 /**
