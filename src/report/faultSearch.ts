@@ -103,7 +103,7 @@ function storyHeading(faults: number, isShrunk: boolean, hasChanges: boolean): L
   if (!isShrunk) return { text: t('The search was canceled before it knew which of these faults are needed:') };
   const editorText = t('These events lead to the failure. Each fault is needed to cause it:');
   if (hasChanges)
-    return { text: `These events lead to it. It needs ${faults === 1 ? 'the fault' : `all ${faults} faults`} among them:`, editorText };
+    return { text: `These events lead to it. It needs ${faults === 1 ? 'the fault' : `the ${faults} faults`} among them:`, editorText };
   return { text: `It needs ${faults === 1 ? 'this fault' : `each of these ${faults} faults`}:`, editorText };
 }
 

@@ -11,7 +11,7 @@
 import { entryOf } from '../../model/entryOf.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { futureOf } from './cuts.ts';
-import { isWithCreator } from './nameMessages.ts';
+import { hasOwnName, isWithCreator } from './nameMessages.ts';
 import { type NodeGraph, pointCode } from './nodeGraph.ts';
 import { findStateChanges } from './stateChanges.ts';
 
@@ -26,7 +26,10 @@ export function findLauncher(trace: Trace, graph: NodeGraph): number | undefined
     const own = steps.filter(isOwn);
     if (own.length === 0 || !own.every((message) => isWithChild(trace, graph, node, message))) return false;
     const others = steps.filter((message) => !isOwn(message));
-    if (hasRepetition(graph, own) || passesOn(graph, node, own) || !haveTalked(graph, own, others) || hasOwnPart(graph, node)) return false;
+    // A line can send different texts, which then share its name.
+    const comparable = own.filter((message) => messages.from[message] !== node || hasOwnName(trace, messages.row[message]));
+    if (hasRepetition(graph, comparable) || passesOn(graph, node, own) || !haveTalked(graph, own, others) || hasOwnPart(graph, node))
+      return false;
     return onlyStartsAndStops(graph, node, own, others);
   });
 }

@@ -164,7 +164,8 @@ function explainDoubt(room: LabelRoom, { arrows }: DiagramSlice, frame: Frame): 
       [x - 10 - textWidth(text), y],
     ];
   });
-  room.add(text, 'dim', places);
+  const belowRows = places.map(([x]): [number, number] => [x, bottomOf(frame) + 9]);
+  if (!room.add(text, 'dim', places)) room.add(`? ${text}`, 'dim', belowRows);
 }
 
 /** Halfway to the next row. An end has its label at its point. */

@@ -30,7 +30,7 @@ it('the launcher is folded away, and comes back with the texts of its messages a
     return [launcher, nodes.length, names.flatMap(({ text, count, isHidden }) => (count > 0 && !isHidden ? text : [])).sort()];
   });
   expect(folded).toEqual(['main.mjs', 3, ['reply', 'request']]);
-  expect(whole).toEqual(['main.mjs', 4, ['done', 'go', 'peers', 'port', 'ready', 'reply', 'request', 'stop']]);
+  expect(whole).toEqual(['main.mjs', 4, ['done', 'main.mjs:13', 'peers', 'port', 'ready', 'reply', 'request']]);
 });
 
 describe('a parent of two workers', () => {

@@ -20,7 +20,9 @@ const files = {
        explained. */
     send('VOTE', { type: 'append ack' }, Kind.Prepare, "eleição", 'a\\nPING', \`PRE-VOTE \${term}\`, '{\\"op\\":\\"kv.put\\"}');
     reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711, word === 'elect');
-    const password: string = 'hunter', TOKEN = 'token', login = { 'apiKey': env.API_KEY ?? 'letmein' };`,
+    const password = env.PASSWORD ?? 'hunter', GET_LOCK = 'get-lock', users = new Map([['ann', 'letmein']]);
+    if (password === 'changeme' || process.env.PW !== 'guessed') socket.write('all done\\n');
+    switch (kind) { case 'Commit': }`,
   'node_modules/library.js': "send('heartbeat');",
   'config.json': '{ "password": "configured" }',
 };
@@ -140,10 +142,16 @@ it('a message that is a text of the user has it as its name in any letter case, 
     (names) => write(names, sized([0, 0, 0], serialize(text))),
   ];
   const countRecorded = (text: string, name = text) => sendsOfText(text).filter((send) => recordedBy(send).includes(`"${name}"`)).length;
-  expect([countRecorded('append ack'), countRecorded('Prepare'), countRecorded('elect 3', 'elect')]).toEqual([4, 4, 4]);
+  expect([countRecorded('all done'), countRecorded('Commit'), countRecorded('elect 3', 'elect')]).toEqual([4, 4, 4]);
   const others = [countRecorded('swordfish'), countRecorded('prepare'), countRecorded('heartbeat'), countRecorded('send money', 'send')];
   expect(others).toEqual([0, 0, 0, 0]);
-  expect([countRecorded('hunter'), countRecorded('letmein'), countRecorded('token')]).toEqual([0, 0, 4]);
+  expect([
+    countRecorded('hunter'),
+    countRecorded('letmein'),
+    countRecorded('changeme'),
+    countRecorded('guessed'),
+    countRecorded('get-lock'),
+  ]).toEqual([0, 0, 0, 0, 4]);
 });
 
 it('the field that the user has named needs no spelling', () => {

@@ -76,7 +76,7 @@ export class MessageNames {
     this.keywords = new KnownNames(spelling);
     this.events = new KnownNames(spelling);
     this.functions = new KnownNames(spelling);
-    const userSpells = (text: string): boolean => spelling.userSpells(text) && !spelling.userKeepsSecret?.(text);
+    const userSpells = (text: string): boolean => spelling.userSpells(text) && spelling.userHasMessage?.(text) !== false;
     this.#texts = new KnownNames({ spells: userSpells, userSpells });
     // The protocol spells this one.
     this.events.add('ack');
@@ -129,7 +129,7 @@ export class MessageNames {
   }
 
   /**
-   * The name of a message that is a text: all of it if the user's code spells it, or else its first word if that code compares with it.
+   * The name of a message that is a text: all of it if the user's code has it as a message, or else its first word if that code compares with it.
    * The first word of prose would also be found in most sources. Empty if it has none.
    */
   ofText(text: string): string {

@@ -15,8 +15,8 @@ export interface Spelling {
   userSpells(text: string): boolean;
   /** Whether the user's code decides between cases with this constant, or by a variable or field of this name. */
   userCompares?(word: string): boolean;
-  /** Whether the user's code has this string as the value of a name such as `password`. */
-  userKeepsSecret?(text: string): boolean;
+  /** Whether the user's code treats this string as a message. */
+  userHasMessage?(text: string): boolean;
 }
 
 /** The names that one source, such as a field, has given so far. */

@@ -12,8 +12,8 @@ import { readFileSync, statSync } from '../../../base/originalFs.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
 import { findComparedWords } from './comparedWords.ts';
+import { findMessageLiterals } from './messageLiterals.ts';
 import type { Spelling } from './nameTexts.ts';
-import { findSecretLiterals } from './secretLiterals.ts';
 import { SourceWords } from './sourceWords.ts';
 import { TextHashes } from './textHashes.ts';
 
@@ -43,7 +43,7 @@ class Modules {
   /** In the order of loading. */
   readonly all: Module[] = [];
   readonly compared = new TextHashes();
-  readonly secrets = new TextHashes();
+  readonly messages = new TextHashes();
   /** Whether one was too large. */
   isPartial = false;
   #indexedCount = 0;
@@ -71,7 +71,7 @@ class Modules {
       const module = this.all[this.#comparedCount]!;
       const source = this.#textOf(module) || (this.isPartial ? '' : (attempt(() => this.#read(module.name)) ?? ''));
       findComparedWords(source, (word) => this.compared.add(0, word, 0, word.length));
-      findSecretLiterals(source, (text) => this.secrets.add(0, text, 0, text.length));
+      findMessageLiterals(source, (text) => this.messages.add(0, text, 0, text.length));
     }
   }
 
@@ -177,9 +177,9 @@ export class ProgramSource implements Spelling {
     return this.#own.compared.has(0, word, 0, word.length);
   }
 
-  userKeepsSecret(text: string): boolean {
+  userHasMessage(text: string): boolean {
     if (!this.#own.hasAllCompared) this.#unobserved(() => this.#own.addCompared());
-    return this.#own.secrets.has(0, text, 0, text.length);
+    return this.#own.messages.has(0, text, 0, text.length);
   }
 
   #search(modules: Modules, text: string): boolean {
