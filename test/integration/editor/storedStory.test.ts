@@ -76,6 +76,7 @@ it('a large trace that is opened again lists its findings before its rows, unles
   await holdRows();
   const second = await openTrace('An update of stock was lost');
   expect(await findingsIn(second)).toEqual(computed);
+  await second.getByRole('tab', { name: 'Findings' }).click();
   await second.getByRole('button', { name: 'An update of stock was lost' }).click();
   await releaseRows();
   await second.locator('.current-finding', { hasText: 'stock' }).waitFor();

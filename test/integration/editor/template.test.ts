@@ -4,7 +4,6 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
-import { openDetails } from '../../support/openDetails.ts';
 import { pick } from '../../support/vscode/debugging.ts';
 import { useSharedWorkbench, waitForRunsToEnd, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
@@ -26,7 +25,9 @@ async function expectRunOfApp(window: Workbench, screenshot: string): Promise<vo
   const timeline = await window.timeline('.status .counts');
   await timeline.getByText('messages among 4 nodes').filter({ visible: true }).first().waitFor();
   await window.takeScreenshot(screenshot);
-  expect(await timeline.locator('.status').textContent()).toMatch(/ended normally.*4\sprocesses/s);
+  expect(await timeline.locator('.status').textContent()).toContain('ended normally');
+  await timeline.locator('.status').click();
+  expect(await timeline.locator('.run-facts').textContent()).toMatch(/4\sprocesses/);
 }
 
 /** Replaces a text in a file of app/, and leaves the file open and unsaved. */
@@ -150,7 +151,7 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
     const search = timeline.getByRole('searchbox', { name: 'Find a name, node or mark' });
     await search.fill(arrow);
     await search.press('Enter');
-    await openDetails(timeline, 'messages');
+    await timeline.locator('.messages').getByRole('tab', { name: 'Selection' }).click();
     await timeline.locator('.headline:visible', { hasText: `sent ${arrow}` }).waitFor();
     await timeline
       .locator('.messages .panel')

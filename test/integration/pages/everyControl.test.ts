@@ -21,7 +21,8 @@ function chooseControl(clicked) {
     `${control.className}: ${textOf(control)
       .replace(/(History of) .*/, '$1')
       .replace(/\d[\d.,]*(\s[µmn]?s)?/g, 'N')}`;
-  const isChosen = (control) => control.matches('[aria-selected=true], [aria-checked=true], header [aria-pressed=true]');
+  const isChosen = (control) =>
+    control.matches('[aria-selected=true], [aria-checked=true], header [aria-pressed=true], .shown-finding[aria-current=true] > .text');
   const isUsable = (control) =>
     control.checkVisibility({ visibilityProperty: true }) && !control.matches(':disabled, [aria-disabled=true]');
   const rankOf = (control) =>
@@ -86,6 +87,8 @@ async function nextControl(page: Page, clicked: ReadonlySet<string>) {
   await waitForPaint(page);
   const control = await page.evaluate(chooseControl, [...clicked]);
   if (control !== undefined) return control;
+  // Unlike a real click, a dispatched one leaves the focus on the timeline, which would take the key.
+  await page.evaluate(() => document.querySelector(':popover-open')?.querySelector('button')?.focus());
   await page.keyboard.press('Escape');
   await waitForPaint(page);
   return page.evaluate(chooseControl, [...clicked]);
