@@ -90,7 +90,7 @@ it('a link opens the same view: its axis, its hidden names and its selection', a
   const link = await page.title();
   await page.goto('about:blank');
   await page.goto(link);
-  await openDetails(page, 'messages');
+  await page.locator('.messages').getByRole('tab', { name: 'Selection', selected: true }).click();
   await headline().toBe('a came back');
   await page.getByRole('button', { name: 'Axis: time' }).waitFor();
   await openTab('Messages');
