@@ -49,7 +49,8 @@ function isMostlyServer(trace: Trace): boolean {
   const isServing = (task: TaskIndex): boolean =>
     isDetailed(trace) ? ownerOf(trace, task) !== null : serversOf(trace).has(trace.tasks.thread[task]);
   const isUserLane = trace.lanes.map(({ source }) => isUserSource(trace, source));
-  let [calls, serving] = [0, 0];
+  let calls = 0;
+  let serving = 0;
   for (let task = 0; task < trace.tasks.count; task++) {
     if (!isUserLane[trace.tasks.lane[task]]) continue;
     calls++;

@@ -67,7 +67,7 @@ export class RunFindings implements vscode.Disposable {
     return extent === undefined ? null : { findings: this.of(run), extent, exercised };
   }
 
-  /** Those of a start that a watcher has replaced, as long as no later start has put them to the test. */
+  /** The findings from before a restart by a watcher, whose code has not run again since. */
   untestedOf(run: ListedRun): readonly NamedFinding[] {
     return withoutIgnored(run, this.#known.get(keyOf(run))?.[6] ?? []);
   }

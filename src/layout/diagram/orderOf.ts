@@ -21,11 +21,14 @@ export function orderOf(arrangement: Arrangement, point: number, cut: Int32Array
   const { count, node } = graph.points;
   const [past, future] = [pastOf(graph, [point]), futureOf(graph, point)];
   const drawn = drawnGraphOf(arrangement);
-  const [drawnPast, drawnFuture] = [pastOf(drawn, [point]), futureOf(drawn, point)];
+  const drawnPast = pastOf(drawn, [point]);
+  const drawnFuture = futureOf(drawn, point);
   const clock = nodes.map(() => 0);
   const counts = { before: 0, concurrent: 0, after: 0 };
   const possible = possibleOrder(graph, point, past, future);
-  let [folded, unknown, orderedByHidden] = [0, 0, 0];
+  let folded = 0;
+  let unknown = 0;
+  let orderedByHidden = 0;
   for (let other = 0; other < count; other++) {
     if (!isEvent(arrangement, other)) continue;
     const isPast = other <= past[node[other]];

@@ -50,7 +50,7 @@ export type BridgeSide = (typeof bridgeSides)[number];
 export const fileModes = ['read', 'replace', 'append', 'update', 'rename', 'remove', 'list'] as const;
 export type FileMode = (typeof fileModes)[number];
 
-/** False for the modes that only use a path, which can be that of a folder. */
+/** False for removing and listing, which open no file and also apply to folders. */
 export function opensFile(mode: string): boolean {
   return mode !== 'remove' && mode !== 'list';
 }

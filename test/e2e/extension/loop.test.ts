@@ -124,7 +124,7 @@ it('the timeline of a run says which findings of the last one are gone, and comp
   const after = await w.startRun('wrong.ts');
   await after.end('words', startedOn(2));
   const page = await w.timeline();
-  await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · gone: .*(?:error|warning) in hang/);
+  await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · gone: .*warning in hang/);
   page.send({ kind: 'compareWithLast' });
   await until(w.comparison);
   for (const name of ['A: ', 'B: ']) await w.comparison().click(name);

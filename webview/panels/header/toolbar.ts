@@ -63,7 +63,8 @@ export function createToolbar(
   const groups = [[...further.values()], ...menuGroups.map((ids) => ids.flatMap((id) => items.get(id) ?? []))];
   const menu = createMenu({ class: 'more', title: t('More'), 'aria-label': t('More') }, [icon('more')], groups);
   const hostTools = element('div', { class: 'host-tools' }, ...buttons.values());
-  const [follow, pause] = [item('follow'), item('pause')];
+  const follow = item('follow');
+  const pause = item('pause');
   follow.hidden = pause.hidden = true;
   let shownSearch = parts.search;
   return {

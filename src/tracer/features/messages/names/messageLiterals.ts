@@ -30,7 +30,8 @@ function textAt(source: string, start: number): string {
 }
 
 function isMessage(source: string, start: number, text: string): boolean {
-  let [end, operator] = [start, ''];
+  let end = start;
+  let operator = '';
   for (; end > 0 && (source[end - 1]! <= ' ' || signs.includes(source[end - 1]!)); end--)
     if (source[end - 1]! > ' ') operator = source[end - 1] + operator;
   const name = wordBefore(source, end);
