@@ -13,6 +13,7 @@ import { util } from '../base/nodeUtil.ts';
 import { observe } from '../base/patch.ts';
 import { dataProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import type { LoadingTime } from '../tasks/loadingTime.ts';
 import type { LostTime } from '../tasks/lostTime.ts';
 import type { Feature } from './feature.ts';
 
@@ -38,12 +39,16 @@ export const moduleLoads: Feature = {
   start({ recorder, contract, isSimulated, stallDetector }) {
     // A debugger would step into the accessors.
     if (isSimulated || contract.isDebugged) return;
-    const loads = new Loads(recorder, dirname(contract.preload));
+    const loads = new Loads(recorder, stallDetector.lostTime.modules, dirname(contract.preload));
     beforeEachLoad((module) => loads.enter(module));
     observeFirstFetch(recorder, stallDetector.lostTime);
     return {
       moduleLoaded: (name) => loads.link(name),
       moduleRead: (path) => loads.timeTypeRemoval(path),
+      filePrepared(startNs) {
+        stallDetector.lostTime.modules.add(startNs, recorder.clock.time);
+        loads.countRequiredFile();
+      },
       afterActivity: () => recorder.clock.keepingReading(() => loads.endLinking()),
       beforeEnd: () => loads.end(),
     };
@@ -103,6 +108,7 @@ function beforeEachLoad(listener: (module: object) => void): void {
  */
 class Loads {
   readonly #recorder: Recorder;
+  readonly #time: LoadingTime;
   /** The folder of the tracer's own files. */
   readonly #bundles: string;
   /** The first module of the CommonJS package that is being loaded. */
@@ -112,6 +118,9 @@ class Loads {
   /** The latest series of ES modules with one owner. `endNs` is when the last of them began to be read. */
   #linking: { readonly owner: Owner; readonly startNs: number; endNs: number } | undefined;
 
+  /** The outermost file of the user that is being required. It gets no record, because its end is not known. */
+  #requiredFile: { readonly module: object; readonly startNs: number } | undefined;
+
   /** The package of the entry file. Its top-level code is the program itself, as in a compiler, and does not count as loading. */
   #mainPackage: string | undefined;
   /** True until the thread loads its first file. */
@@ -119,8 +128,9 @@ class Loads {
   /** The time of the latest static import. It is set only while the imports of an entry that is an ES module are read. */
   #importedNs: number | undefined;
 
-  constructor(recorder: Recorder, bundles: string) {
+  constructor(recorder: Recorder, time: LoadingTime, bundles: string) {
     this.#recorder = recorder;
+    this.#time = time;
     this.#bundles = bundles;
   }
 
@@ -134,9 +144,14 @@ class Loads {
     }
     if (typeof path !== 'string' || getOwnPropertyDescriptor(module, 'loaded')?.value !== false || !isCached(module)) return;
     const owner = ownerOf(path);
-    // A file of the user may print its `module`, which would show the accessor below. What a package requires counts for that package.
-    if (!owner.isPackage || owner.name === this.#mainPackage || this.#requiredPackage() !== undefined) return;
-    if (dirname(path) === this.#bundles) return;
+    // What a package requires counts for that package.
+    if (this.#requiredPackage() !== undefined || dirname(path) === this.#bundles) return;
+    this.countRequiredFile();
+    // A file of the user may print its `module`, which would show the accessor below.
+    if (!owner.isPackage || owner.name === this.#mainPackage) {
+      if (!isEntry) this.#requiredFile ??= { module, startNs: this.#recorder.now() };
+      return;
+    }
     this.endLinking();
     this.#requiring = { module, owner, startNs: this.#recorder.now() };
     defineProperty(module, 'loaded', {
@@ -146,6 +161,15 @@ class Loads {
         guarded(part, () => this.#leave(module));
       },
     });
+  }
+
+  /** Counts the time until now as loading, if the required file of the user has not ended yet. */
+  countRequiredFile(): void {
+    if (this.#requiredFile === undefined) return;
+    const { module, startNs } = this.#requiredFile;
+    const isLoading = dataProperty(module, 'loaded') === false && isCached(module);
+    if (isLoading) this.#time.add(startNs, this.#recorder.now());
+    else this.#requiredFile = undefined;
   }
 
   /** The CommonJS loader removes the types after the load hook, and reads `module.exports` right before it runs the file. */
@@ -241,6 +265,7 @@ class Loads {
 
   #record({ name, isPackage }: Owner, startNs: number, endNs: number): void {
     if (endNs - startNs < minPieceNs) return;
+    this.#time.add(startNs, endNs);
     const shown = isPackage ? name : this.#recorder.recordedPath(name);
     this.#recorder.observe('loading', 0, { startNs: Math.round(startNs), endNs: Math.round(endNs), name: shown, isPackage });
   }

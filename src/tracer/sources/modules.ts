@@ -69,5 +69,6 @@ function asOwnWork<T>(recorder: Recorder, body: () => T): T {
     return recorder.withoutRecording(body);
   } finally {
     guarded('loading', recordOwnWork, recorder, 'instrument', startNs);
+    topicOf('filePrepared').publish(startNs);
   }
 }

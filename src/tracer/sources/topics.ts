@@ -38,6 +38,8 @@ export interface Events {
   moduleLoaded: [name: string];
   moduleRead: [path: string, source: string | Uint8Array];
   fileLoaded: [isInstrumented: boolean];
+  /** The tracer has resolved, compiled or instrumented a file, from `startNs` until the last reading of the clock. */
+  filePrepared: [startNs: number];
 
   /** A class has its first instance. */
   emitterClassAdded: [prototype: object, type: EmitterClass];

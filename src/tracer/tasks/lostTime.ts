@@ -1,14 +1,17 @@
-// Finds the time that a thread has lost to the operating system or to the loading of Node.js, and records the stops of its process.
+// Finds the time that a thread has lost to the operating system or to loading, and records the stops of its process.
 
 import { isMainThread } from 'node:worker_threads';
 import type { ThreadTimes } from '../recording/mapping.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import { LoadingTime } from './loadingTime.ts';
 
 // Captured at startup, because the program may replace it.
 const { round } = Math;
 
 /** Without the addon, only loading is known. */
 export class LostTime {
+  /** The loading of the program's modules in the current turn. */
+  readonly modules: LoadingTime = new LoadingTime();
   readonly #recorder: Recorder;
   readonly #addon: ThreadTimes | undefined;
   readonly #buffer = new ArrayBuffer(16);
@@ -23,6 +26,7 @@ export class LostTime {
   }
 
   startTurn(): void {
+    this.modules.clear();
     this.#addon?.refreshTimes();
     this.#recordSleep(0, 0);
   }
@@ -36,6 +40,7 @@ export class LostTime {
 
   /** How long the thread has waited for a CPU, was stopped or has loaded Node.js in a turn. To be called once, at its end. */
   endTurn(startNs: number, turnNs: number): number {
+    this.modules.clear();
     this.#addon?.takeTimes(this.#buffer);
     const loadedNs = this.#lastLoad.endNs > startNs ? this.#lastLoad.ns : 0;
     return this.#times[0]! + loadedNs + (this.#recordSleep(startNs, turnNs) || this.recordStop(startNs, this.#times[1]!));

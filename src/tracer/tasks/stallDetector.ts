@@ -111,12 +111,16 @@ export class StallDetector {
     return true;
   }
 
-  /** Only the time that the thread has spent itself starts a closer look or saves a trace. */
+  /**
+   * Only the time that the thread has spent itself starts a closer look or saves a trace. A look waits for a stall to come again, which
+   * the loading of modules does not.
+   */
   record(time: number, start: number, blockedNs: number): void {
+    const isMostlyLoading = this.lostTime.modules.since(start) > blockedNs / 2;
     const ownNs = blockedNs - this.lostTime.endTurn(start, blockedNs);
     this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
     this.listener?.onStall(start, start + blockedNs);
     this.#recorder.triggers.onStall(start, blockedNs, ownNs);
-    if (ownNs > noticeableNs) this.#recorder.lookCloser('stall');
+    if (ownNs > noticeableNs && !isMostlyLoading) this.#recorder.lookCloser('stall');
   }
 }

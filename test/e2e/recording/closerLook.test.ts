@@ -86,3 +86,14 @@ it.each(nodes)('stack traces during a closer look are those of the untraced prog
   expect(spansOf(await exportLines(trace), 'look')).not.toEqual([]);
   expect(stdout).toBe((await run(path, [file])).stdout);
 });
+
+it.each([
+  ['package', []],
+  ['file', []],
+  ['call', ['stall']],
+])('a stall starts a closer look unless it is mostly loading: %s', async (mode, looks) => {
+  const program = [join(programs, 'levels/loadsLate.cjs'), makeFolder(), mode];
+  const lines = await exportLines((await record(['--level', 'watch', ...program], { thresholds: realThresholds })).trace);
+  expect(spansOf(lines, 'stall')).not.toEqual([]);
+  expect(spansOf(lines, 'look').map(({ name }) => name)).toEqual(looks);
+});
