@@ -22,8 +22,9 @@ type Run = Usage & { readonly variant: Variant };
 
 const applicationRequests = { application: 2000, short: 10 };
 const caches = ['warm', 'empty'] as const;
+const withoutWarmCache: readonly Variant[] = ['alone', 'OpenTelemetry', '--cpu-prof'];
 const loads = {
-  watch: { levels: ['watch'], warmUpRequests: 8000, measuredRequests: 3000 },
+  saturated: { levels: ['watch'], warmUpRequests: 8000, measuredRequests: 3000 },
   // After a longer time at its limit, a server at level `auto` would have changed to `watch` for good.
   paced: { levels: ['auto', 'watch'], warmUpRequests: 1500, measuredRequests: 250, perSecond: 50 },
   control: { levels: ['alone'], warmUpRequests: 8000, measuredRequests: 3000 },
@@ -80,7 +81,9 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
     createResult(`projects/${name}: CPU alone`, 's', values('alone', 'cpuSeconds'), { note: runs[0].work }),
     ...tools.flatMap((variant) => compare('CPU', 'cpuSeconds', variant, 'alone')),
     ...caches.flatMap((cache) => compare('CPU', 'cpuSeconds', cache, `reference ${cache}`)),
-    ...compareAdded('CPU that tracing adds', ['warm', 'alone'], ['reference warm', 'alone'], name === 'build' ? 0.7 : 0.85),
+    ...compareAdded('CPU that tracing adds', ['warm', 'alone'], ['reference warm', 'alone'], 1),
+    ...compare('CPU', 'cpuSeconds', 'watch', 'reference watch', name === 'server' ? 0.75 : undefined),
+    ...compareAdded('CPU that tracing adds at watch', ['watch', 'alone'], ['reference watch', 'alone'], 0.85),
     ...compareAdded('CPU that an empty cache adds', ['empty', 'warm'], ['reference empty', 'reference warm'], 0.85),
     ...compare('CPU', 'cpuSeconds', 'warm', 'OpenTelemetry', name in applicationRequests ? 1 : undefined),
     ...compare('CPU', 'cpuSeconds', '--deep', 'reference --deep'),
@@ -98,10 +101,10 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
 }
 
 async function measureProgram(name: Name, program: Program, workspace: string): Promise<readonly BenchmarkResult[]> {
-  const withOptions = variants.filter((variant) => optionsOf(variant).length > 0);
+  const withOptions = variants.filter((variant) => variant.includes('--') && optionsOf(variant).length > 0);
   const chosen = variants.filter((variant) => variant === 'alone' || selected(variants, withOptions).includes(variant));
   provideFor(program, chosen);
-  const fillingCaches = chosen.filter((variant) => variant.endsWith('warm') || variant === '--profile' || variant.endsWith('--deep'));
+  const fillingCaches = chosen.filter((variant) => !withoutWarmCache.includes(variant) && !variant.endsWith('empty'));
   await measureAll(program, fillingCaches, workspace);
   const runs = await measureAll(
     program,
@@ -133,7 +136,7 @@ async function measureLoad(name: keyof typeof loads, workspace: string): Promise
       `projects/${name}: CPU of the warm server, ${level} ÷ alone`,
       '×',
       values,
-      name === 'watch' ? { target: 1.15 } : {},
+      name === 'saturated' ? { target: 1.15 } : {},
     );
   });
 }
@@ -162,11 +165,11 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   try {
     const workspace = createWorkspace(folder);
     const results: BenchmarkResult[] = [];
-    for (const name of selected(['server', 'build', 'tests', 'application', 'short', 'watch', 'paced', 'sample', 'control'] as const, [
+    for (const name of selected(['server', 'build', 'tests', 'application', 'short', 'saturated', 'paced', 'sample', 'control'] as const, [
       'control',
     ])) {
       if (name === 'sample') results.push(...measureSample(folder));
-      else if (name === 'watch' || name === 'paced' || name === 'control') results.push(...(await measureLoad(name, workspace)));
+      else if (name === 'saturated' || name === 'paced' || name === 'control') results.push(...(await measureLoad(name, workspace)));
       else if (name === 'application' || name === 'short') results.push(...(await measureApplication(name, folder)));
       else results.push(...(await measureProgram(name, programs[name], workspace)));
     }

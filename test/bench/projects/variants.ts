@@ -5,6 +5,8 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { attempt } from '../../../src/model/attempt.ts';
 import { selected } from '../pairs.ts';
 import { referenceBuild, root } from '../reference.ts';
 import type { Program } from './programs.ts';
@@ -24,7 +26,11 @@ export const variants = [
   'warm',
   'reference warm',
   'alone',
+  'watch',
+  'reference watch',
+  'register',
   'OpenTelemetry',
+  '--variables',
   '--cpu-prof',
   '--profile',
 ] as const;
@@ -32,7 +38,8 @@ export type Variant = (typeof variants)[number];
 
 /** The options of `run` in the name of a variant. */
 export function optionsOf(variant: Variant): readonly string[] {
-  return ['--deep', '--profile'].filter((option) => variant.includes(option));
+  if (variant.endsWith('watch')) return ['--level', 'watch'];
+  return ['--deep', '--profile', '--variables'].filter((option) => variant.includes(option));
 }
 
 export interface Usage {
@@ -65,10 +72,16 @@ function launchOf(program: Program, variant: Variant, workspace: string, output:
     const environment = { PEERS: ensureTools('peers'), OTEL_METRICS_EXPORTER: 'none', OTEL_LOGS_EXPORTER: 'none' };
     return [['--require', join(import.meta.dirname, '../peers/openTelemetry.cjs')], environment];
   }
+  const cache = { XDG_CACHE_HOME: variant.endsWith('empty') ? output : join(workspace, '..', variant) };
+  if (variant === 'register') {
+    const preloads = [join(import.meta.dirname, '../workloads/projects/helperPid.cjs'), join(root, 'dist/register.cjs')];
+    const options = `--level watch --traces ${join(output, 'traces')}`;
+    return [preloads.flatMap((path) => ['--require', path]), { ...cache, TRACE_CONCURRENCY_OPTIONS: options }];
+  }
   const usage = join(import.meta.dirname, '../workloads/projects/launcherUsage.cjs');
   return [
     ['--require', usage, cliOf(variant), 'run', ...optionsOf(variant), '--out', join(output, 'run.ctrace'), '--', process.execPath],
-    { XDG_CACHE_HOME: variant.endsWith('empty') ? output : join(workspace, '..', variant) },
+    cache,
   ];
 }
 
@@ -92,6 +105,21 @@ async function measureCheck(variant: Variant, output: string, options: SpawnOpti
   return user + system;
 }
 
+/** Follows the helper of `register` until it has ended. Nobody waits for it, so `time` does not count it. */
+async function measureHelper(output: string): Promise<number> {
+  const pid = readFileSync(join(output, 'helper.pid'), 'utf8');
+  const ticksPerSecond = 100;
+  let seconds = 0;
+  for (;;) {
+    const fields = attempt(() => readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' '));
+    if (fields === undefined) return seconds;
+    const [userTicks, systemTicks] = fields.slice(11, 13).map(Number);
+    seconds = (userTicks + systemTicks) / ticksPerSecond;
+    if (fields[0] === 'Z') return seconds;
+    await sleep(2);
+  }
+}
+
 /** @throws Error if the program fails */
 export async function measure(program: Program, variant: Variant, workspace: string): Promise<Usage> {
   const output = mkdtempSync(join(workspace, '../output-'));
@@ -105,13 +133,14 @@ export async function measure(program: Program, variant: Variant, workspace: str
   const ended = Promise.all([once(child, 'close'), text(child.stderr)]).then(([[code], errors]) => {
     if (code !== 0) throw new Error(`The variant "${variant}" ended with code ${code}: ${errors}`);
     if (variant === '--deep') process.stderr.write(errors);
-    if (/Tracing of .* failed|not instrumented|cannot print the summary/.test(errors))
+    if (/Tracing of .* failed|not instrumented|runs without recording|cannot print the summary/.test(errors))
       throw new Error(`The variant "${variant}" has not done all its work: ${errors}`);
   });
   const [work] = await Promise.all([program.work(child.stdout, output), ended]);
+  const helperSeconds = variant === 'register' ? await measureHelper(output) : 0;
   const [user, system, peakKiB] = readFileSync(times, 'utf8').split(' ').map(Number);
   const ofLauncher = existsSync(launcher) ? JSON.parse(readFileSync(launcher, 'utf8')) : {};
   const checkSeconds = measuresCheck && variant.endsWith('warm') ? await measureCheck(variant, output, options) : undefined;
   rmSync(output, { recursive: true });
-  return { cpuSeconds: user + system, peakKiB, work, checkSeconds, ...ofLauncher };
+  return { cpuSeconds: user + system + helperSeconds, peakKiB, work, checkSeconds, ...ofLauncher };
 }
