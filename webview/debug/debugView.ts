@@ -55,6 +55,8 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
     else if (isHeld(state)) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);
     if (!next?.focus || next.focus.position.timeNs !== state?.focus?.position.timeNs)
       bar.showText(next?.focus ? t('Paused') : t('Running in the debugger'));
+    // The user waits for the next stop, and not for the picture.
+    parts.live.updates?.setSparing(next !== null && !isHeld(next));
     heldLanes.show(next);
     state = next;
     bar.element.hidden = state === null;

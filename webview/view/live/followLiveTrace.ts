@@ -1,6 +1,7 @@
 // Keeps a view of a live trace up to date: fetches all changed data first, then updates the page in one step.
 
 import type { Row } from '../../../src/layout/geometry.ts';
+import { createCostEstimate, pauseAfterAnalysis } from '../../../src/protocol/analysisPause.ts';
 import type { LiveSource, TraceChange } from '../../../src/protocol/liveSource.ts';
 import type { Minimap, Overview } from '../../../src/protocol/timelineSource.ts';
 import { rowAt } from '../../draw/scale.ts';
@@ -29,6 +30,8 @@ export interface LiveUpdates {
   /** True during an update, while the source may already use another generation than the page. */
   readonly isUpdating: boolean;
   togglePause(): void;
+  /** While this is set, updates are as rare as analyses, which leaves the CPU to the program. Clearing it starts an update that is due. */
+  setSparing(isSparing: boolean): void;
   /** Runs `work` between updates, so that several requests see the same row list. */
   enqueue<Result>(work: () => Promise<Result>): Promise<Result>;
 }
@@ -47,6 +50,10 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
   /** If the update for this change fails, the next one waits for a newer change. A closed source would fail without end. */
   let tried = first;
   let isUpdating = false;
+  const costOf = createCostEstimate();
+  let isSparing = false;
+  let restEndMs = 0;
+  let restTimer: ReturnType<typeof setTimeout> | undefined;
 
   const setState = (change: Partial<LiveState>): void => {
     state = { ...state, ...change };
@@ -58,6 +65,13 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
     // An update can load the last generation before the page has heard of the end, so the end always gets its own.
     const isNewer = state.change.generation > Math.max(shown.generation, tried.generation) || state.change.live !== tried.live;
     if (isUpdating || state.paused || !isNewer) return;
+    clearTimeout(restTimer);
+    const startMs = performance.now();
+    const isResting = isSparing && state.live && startMs < restEndMs;
+    if (isResting) {
+      restTimer = setTimeout(() => setState({}), restEndMs - startMs);
+      return;
+    }
     tried = state.change;
     isUpdating = true;
     queue
@@ -65,6 +79,8 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
       .catch(dependencies.onError)
       .finally(() => {
         isUpdating = false;
+        const endMs = performance.now();
+        restEndMs = endMs + pauseAfterAnalysis(costOf(endMs - startMs));
         // In this order, so that the header does not show the result of the run while the last update is still missing.
         updateIfNewer();
         dependencies.onStateChange();
@@ -84,6 +100,11 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
     },
     togglePause() {
       setState({ paused: !state.paused });
+    },
+    setSparing(next) {
+      if (next === isSparing) return;
+      isSparing = next;
+      setState({});
     },
     enqueue: queue.enqueue,
   };
