@@ -3,6 +3,7 @@
 import { hashText } from '../model/schedule/random.ts';
 import type { StepId } from '../model/schedule/schedule.ts';
 import { type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
+import type { AnswerEnds } from './servers/answerEnds.ts';
 import type { Site } from './sites.ts';
 import type { VirtualTime } from './virtualTime.ts';
 import type { WallClock } from './wallClock.ts';
@@ -27,6 +28,8 @@ export interface Operation {
   userBuffer?: Uint8Array | undefined;
   /** Of a stream: gets its bytes when they arrive, which is before their step. */
   onBytes?: (bytes: Uint8Array) => void;
+  /** Of a connection to a database. */
+  answers?: AnswerEnds;
   /** Of a file operation that is called with a path. */
   path?: string;
   /** Of a file operation: its native function, with its path or descriptor. */
@@ -95,6 +98,7 @@ export class Operations {
   readonly #onArrival: () => void;
   /** The number of operations so far. */
   count = 0;
+  onCreate: ((operation: Operation) => void) | undefined;
   readonly #waiting = new Map<string, Operation>();
   /** Operations that are running in the thread pool. No step runs before they have arrived, so that their speed has no effect. */
   readonly inPool: Set<Operation> = new Set();
@@ -113,7 +117,9 @@ export class Operations {
     // What starts background steps varies from run to run.
     const isOwn = cause !== undefined && !cause.site.isBackground && !site.isBackground;
     const lineage = hashText(isOwn ? `${cause.lineage} ${++cause.operationCount} ${site.key}` : id).toString(36);
-    return { id, site, lineage, serial: this.count++, cause: cause?.id, stepCount: 0, held: [] };
+    const operation = { id, site, lineage, serial: this.count++, cause: cause?.id, stepCount: 0, held: [] };
+    this.onCreate?.(operation);
+    return operation;
   }
 
   /** Another process or thread causes the callbacks of this operation, in real time. */
@@ -143,9 +149,14 @@ export class Operations {
     return held[0]?.kind === 'data' && handle?.reading === false ? undefined : held[0];
   }
 
+  /** The operations that have a held callback. */
+  holding(): readonly Operation[] {
+    return [...this.#waiting.values()];
+  }
+
   /** The operations for which {@link peek} has a callback. */
   ready(): readonly Operation[] {
-    return [...this.#waiting.values()].filter((operation) => this.peek(operation) !== undefined);
+    return this.holding().filter((operation) => this.peek(operation) !== undefined);
   }
 
   /** Forgets all callbacks that are held, because their run is over. */
@@ -185,6 +196,10 @@ export class Operations {
 export function leadingChunks(held: readonly Callback[]): readonly Callback[] {
   const end = held.findIndex(({ bytes }) => bytes === undefined);
   return end < 0 ? held : held.slice(0, end);
+}
+
+export function countBytes(held: readonly Callback[]): number {
+  return held.reduce((sum, { bytes }) => sum + (bytes?.length ?? 0), 0);
 }
 
 /** The first `length` bytes of these chunks. */

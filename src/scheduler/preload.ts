@@ -31,7 +31,7 @@ import { isEntryToUserCode, isInRunnerPackage, Project } from './project.ts';
 import { reportSecrets } from './reportSecrets.ts';
 import { startInjecting } from './retries/startInjecting.ts';
 import { Scripts } from './scripts.ts';
-import { watchServers } from './servers/watchServers.ts';
+import { type WatchedServers, watchServers } from './servers/watchServers.ts';
 import { takeParent } from './sources/otherThreads.ts';
 import { startScheduling, type Thread } from './startScheduling.ts';
 import { openThreadLog, threadName } from './threadLog.ts';
@@ -73,8 +73,8 @@ function joinRun(folder: string): void {
   const project = new Project(contract.root);
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
   const programs = new ProgramGuard(internals, folder, contract.guard);
-  watchServers(internals, folder, isProgram);
-  prepareThread({ folder, contract, inheritance, internals, project, scripts, programs }, user);
+  const servers = watchServers(internals, folder, isProgram);
+  prepareThread({ folder, contract, inheritance, internals, project, scripts, programs }, user, servers);
 }
 
 /** A tracer loads this file first, and starts it when its own hooks are in place. */
@@ -109,7 +109,7 @@ function joinCluster(own: Membership): void {
   else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => orExit(() => start(link)) });
 }
 
-function prepareThread(watched: WatchedThread, user: UserCode): void {
+function prepareThread(watched: WatchedThread, user: UserCode, servers: WatchedServers): void {
   const { folder, contract, inheritance, internals, project, scripts, programs } = watched;
   const isScheduled = contract.mode === 'schedule';
   const parent = isScheduled ? takeParent() : undefined;
@@ -120,7 +120,7 @@ function prepareThread(watched: WatchedThread, user: UserCode): void {
   if (contract.mode === 'duplicate') startDuplicating(internals);
   if (contract.retries !== undefined) startInjecting(watched, contract.retries);
 
-  const thread: Thread | undefined = isScheduled ? { ...watched, parent, clocks: new Clocks(internals) } : undefined;
+  const thread: Thread | undefined = isScheduled ? { ...watched, parent, servers, clocks: new Clocks(internals) } : undefined;
   const start = (entry: string): void => {
     user.isStarted = true;
     if (thread === undefined) watchUnscheduled(watched, isInTool);

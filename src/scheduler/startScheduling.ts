@@ -14,6 +14,7 @@ import { DelayPlan } from './delays.ts';
 import { FileLookup } from './files/fileLookup.ts';
 import type { Internals } from './internals.ts';
 import { openLimitLog } from './limitLog.ts';
+import { DeadEnds } from './loop/deadEnds.ts';
 import type { Decision } from './loop/decision.ts';
 import { Replay } from './loop/followSchedule.ts';
 import { NativeLoop } from './loop/nativeLoop.ts';
@@ -27,6 +28,7 @@ import { CommandOrder } from './servers/commandOrder.ts';
 import { HeldWrites } from './servers/heldWrites.ts';
 import { type ConnectionParts, limitWait, scheduleCommands } from './servers/scheduledCommands.ts';
 import { Turns } from './servers/turns.ts';
+import type { WatchedServers } from './servers/watchServers.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
 import { FileTimes } from './sources/fileTimes.ts';
@@ -52,6 +54,7 @@ import { type WatchedThread, watchFilesAndChildren } from './watchProgram.ts';
 export interface Thread extends WatchedThread {
   readonly clocks: Clocks;
   readonly parent: Parent | undefined;
+  readonly servers: WatchedServers;
 }
 
 const ownArrayBuffer = ArrayBuffer;
@@ -82,9 +85,12 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   if (warm === undefined && isOnlyThread) keepLineagesOnFirstPrint(steps);
   if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
   const phases = new Phases(parts);
-  const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);
-
   const resources = new Resources(parts, sites);
+  const deadEnds = recorded && new DeadEnds({ ...parts, internals, resources, folder: thread.folder }, recorded, isInTool);
+  const replay = deadEnds && new Replay(parts, recorded, contract.debuggedThread !== null, phases, deadEnds);
+  // A test runner ends its processes at a moment that is not scheduled.
+  if (replay !== undefined && !isInTool) process.prependListener('exit', () => replay.noteExit());
+
   const sockets = new Sockets(internals, operations, resources);
   const writes = new HeldWrites(internals);
   const connectionParts = withCommandOrder(thread, { ...parts, sites, log }, replay, recorded);
@@ -99,7 +105,10 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
     log.write(mayHold ? ['userBuffer'] : ['uncontrolled', 'onread']);
     return mayHold;
   });
-  resources.onNativeWork = (name) => log.write(['uncontrolled', name]);
+  resources.onNativeWork = (name) => {
+    log.write(['uncontrolled', name]);
+    deadEnds?.noteUnseenWork();
+  };
   const ports = new Ports(operations, resources);
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
@@ -131,7 +140,7 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   // A schedule without data may come from a release that held none under jsdom.
   const bufferClass = recorded?.steps.every(({ data }) => !data) ? undefined : ownArrayBuffer;
   new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback, bufferClass }).install();
-  const checkModules = watchNativeWork(wallClock);
+  const checkModules = watchNativeWork(wallClock, deadEnds && (() => deadEnds.noteUnseenWork()));
   const onEndless = (): void => endEndlessRun(thread, warm);
   const chosenOrder =
     accesses &&
@@ -191,13 +200,12 @@ function withCommandOrder(
   recorded: ThreadSchedule | undefined,
 ): ConnectionParts {
   const turns = new Turns(internals, folder);
-  const isDebugged = contract.debuggedThread !== null;
-  const order = new CommandOrder({ turns, plan: contract.plan, log: parts.log, isDebugged, replay, recorded: recorded?.turns });
+  const order = new CommandOrder({ turns, plan: contract.plan, log: parts.log, replay, recorded: recorded?.turns });
   return { ...parts, turns, order };
 }
 
 function createParts(
-  { folder, contract, internals, parent }: Thread,
+  { folder, contract, internals, parent, servers }: Thread,
   log: ThreadLog,
   sites: Sites,
   recorded: ThreadSchedule | undefined,
@@ -206,7 +214,9 @@ function createParts(
   const time = new VirtualTime();
   // A parent would notice the wait.
   const startMs = parent === undefined ? waitForStart(contract.plan, log) : undefined;
-  const wallClock = new WallClock(time, parent?.aheadMs, recorded, startMs);
+  const wallClock = new WallClock(time, parent?.aheadMs, contract.hasRealDates ? undefined : recorded, startMs);
+  wallClock.usesRealServer = servers.hasOutsideServer;
+  servers.onContact = () => wallClock.waitForRealServer();
   const delays = new DelayPlan(contract.plan, log);
   const operations = new Operations(time, wallClock, delays, notify);
   const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ lineage, text }) => [lineage, text]));

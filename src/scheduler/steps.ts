@@ -5,7 +5,7 @@ import { performance } from 'node:perf_hooks';
 import { maxSteps, type ScheduleStep } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { crc32 } from '../model/stored/crc32.ts';
-import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
+import { countBytes, nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
 import type { Site, Sites } from './sites.ts';
 import { hasOwnLine } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';
@@ -65,6 +65,7 @@ export class Steps {
     const id = nextStepId(operation);
     const lineage = `${operation.lineage}#${operation.stepCount}`;
     const dateMs = wallClock.startStep(id);
+    const answers = bytes && operation.answers?.positionBefore(countBytes(operation.held));
     const step: ScheduleStep = {
       id,
       lineage,
@@ -73,6 +74,7 @@ export class Steps {
       ...(dateMs === undefined ? {} : { dateMs }),
       ...(cause && { cause }),
       ...(bytes && { data: [bytes.length, crc32(bytes)] }),
+      ...(answers && { answers }),
     };
     operation.stepCount++;
     operation.cause = id;

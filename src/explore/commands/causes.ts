@@ -29,7 +29,7 @@ export function findEffects(thread: LoggedThread, start: StepId, { touches }: Sc
     const command = thread.origins?.[id]?.command;
     const sockets = (touches?.get(`${thread.name} ${id}`) ?? []).filter((touch) => touch.kind === 'socket').map(({ name }) => name);
     const source = kind === 'data' ? sockets[0] : undefined;
-    const exactCause = command?.writtenIn ?? lastCommands.get(source);
+    const exactCause = thread.turns?.[id]?.writtenIn ?? lastCommands.get(source);
     if (command !== undefined) lastCommands.set(command.socket, id);
     const isEffect = exactCause === undefined ? effects.has(cause) || usedSockets.has(source) : effects.has(exactCause);
     if (!isEffect) continue;

@@ -6,6 +6,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { Choice } from '../../model/schedule/choices.ts';
 import {
   contractFileName,
+  divergedFileName,
   endlessFileName,
   type LogLine,
   logExtension,
@@ -53,7 +54,7 @@ export function rejectSchedulerFailure(folder: string): void {
 export function readLogs(
   folder: string,
   recordsNames = true,
-): RunFacts & { readonly threads: ThreadSchedule[]; readonly isEndless: boolean } {
+): RunFacts & { readonly threads: ThreadSchedule[]; readonly isEndless: boolean; readonly hasLeftSchedule: boolean } {
   rejectSchedulerFailure(folder);
   // A thread can't report that a full disk has cut its log, so this write fails in its place.
   reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
@@ -62,7 +63,9 @@ export function readLogs(
   const threads = logs
     .sort()
     .map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), facts, recordsNames));
-  return { threads: withoutUnusedTurns(threads), ...facts, isEndless: existsSync(join(folder, endlessFileName)) };
+  const isEndless = existsSync(join(folder, endlessFileName));
+  const hasLeftSchedule = existsSync(join(folder, divergedFileName));
+  return { threads: withoutUnusedTurns(threads), ...facts, isEndless, hasLeftSchedule };
 }
 
 /** Returns what the threads of a run have appended to this file so far. */
@@ -122,7 +125,8 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
 function withoutUnusedTurns(threads: readonly ThreadSchedule[]): ThreadSchedule[] {
   const used = threads.flatMap(({ turns = {} }) => Object.values(turns)).sort((a, b) => a.number - b.number);
   const numbers = new Map(used.map(({ number }, at) => [number, at + 1]));
-  const renumber = ({ number, unanswered }: Turn): Turn => ({
+  const renumber = ({ number, unanswered, ...rest }: Turn): Turn => ({
+    ...rest,
     number: numbers.get(number)!,
     unanswered: unanswered.flatMap((earlier) => numbers.get(earlier) ?? []),
   });

@@ -33,11 +33,13 @@ import { runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
 import { runReset } from './runReset.ts';
 import { readLimits, SeenLimits } from './seenLimits.ts';
-import { SeenServers } from './seenServers.ts';
+import { readOutsideServers, SeenServers } from './seenServers.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
 interface RunOptions
-  extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'mode' | 'retries' | 'keepsRunner'>> {
+  extends Partial<
+    Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'hasRealDates' | 'mode' | 'retries' | 'keepsRunner'>
+  > {
   readonly variablesIn?: readonly string[];
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
@@ -95,12 +97,12 @@ export class ScheduledCommand {
 
   /** All methods that run it throw a HostError if the command can't be run, a ConsentError if it may not be, and the reason of the signal if it is aborted. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
-    return this.#start(plan, [], { usesSourceMaps });
+    return this.#start(plan, [], { usesSourceMaps, isPaced: this.#hasUsedServer });
   }
 
   /** As {@link run}, but the process of Vitest or of the program stays for the next such call, where that is safe. */
   runKeepingRunner(plan: Plan, usesSourceMaps: boolean): Promise<CommandRun> {
-    return this.#start(plan, [], { usesSourceMaps, keepsRunner: true });
+    return this.#start(plan, [], { usesSourceMaps, isPaced: this.#hasUsedServer, keepsRunner: true });
   }
 
   /** Runs in a chosen order, and records that in the file `trace`. The values of the tracer tell what each step has used. */
@@ -122,8 +124,14 @@ export class ScheduledCommand {
     return findKeptKind(this.#request);
   }
 
-  replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<CommandRun> {
-    return this.#start({ seed, delays: Object.fromEntries(threads.map(({ name, delays }) => [name, delays])) }, threads, options);
+  /** A skipped wait would put `Date` ahead of that server's clock. */
+  get #hasUsedServer(): boolean {
+    return this.servers.all.length > 0;
+  }
+
+  replay({ seed, threads, usesRealServer }: Schedule, options: RunOptions = {}): Promise<CommandRun> {
+    const delays = Object.fromEntries(threads.map(({ name, delays: own }) => [name, own]));
+    return this.#start({ seed, delays }, threads, usesRealServer ? { ...options, isPaced: true, hasRealDates: true } : options);
   }
 
   /** Returns the path of a trace with the values of a replay. It is deleted with the copies. Null if the user rules values out. */
@@ -237,6 +245,7 @@ export class ScheduledCommand {
           plan,
           usesSourceMaps,
           isPaced: options.isPaced ?? trace !== undefined,
+          hasRealDates: options.hasRealDates === true,
           logsWaitingLines: trace === undefined,
           debuggedThread,
           debuggedRoot,
@@ -255,8 +264,9 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runner.run({ ...request, line, limitMs: this.limitMs && this.limitMs + (isChosen ? tracingMs : 0) })
         : this.#record(request, trace, options.recording?.()));
-      const { isWarm, waitsOnlyForExit, obstacle, ...logged } = readLogs(slot.logs, this.#request.recordsNames);
+      const { isWarm, waitsOnlyForExit, obstacle, hasLeftSchedule, ...logged } = readLogs(slot.logs, this.#request.recordsNames);
       const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt } = logged;
+      const usesRealServer = readOutsideServers(slot.logs).length > 0;
       hasFailedEarly = mode === 'schedule' && ended !== 0 && threads.length === 0;
       if (ended !== 0 && !this.#hasRun && mode !== 'duplicate') this.#slots.checkCopy(slot, output);
       return {
@@ -270,7 +280,8 @@ export class ScheduledCommand {
         ...(obstacle && { obstacle }),
         ...(hasKeptRunner && { hasKeptRunner }),
         ...(hasKeptRunner && this.#runners.get(slot)!.isUnlikeFirstRun && { isUnlikeFresh: true }),
-        schedule: { seed: plan.seed, threads },
+        ...(hasLeftSchedule && { hasLeftSchedule }),
+        schedule: { seed: plan.seed, threads, ...(usesRealServer && { usesRealServer }) },
         touches,
         uncontrolled: [...uncontrolled],
         waitingLines: [...waitingLines.values()].flat(),

@@ -18,8 +18,13 @@ export class SeenServers {
 
   /** @param logs - the folder of a run that has ended */
   addRun(logs: string): void {
-    const found = findOutsideServers(readSharedLog(join(logs, serversFileName)));
+    const found = readOutsideServers(logs);
     const added = this.#recordsNames ? found : found.map((server) => ({ ...server, commands: [] }));
     this.#all = mergeServers([...this.#all, ...added]);
   }
+}
+
+/** @param logs - the folder of a run */
+export function readOutsideServers(logs: string): readonly OutsideServer[] {
+  return findOutsideServers(readSharedLog(join(logs, serversFileName)));
 }

@@ -72,6 +72,8 @@ export interface SchedulerContract {
   readonly usesSourceMaps: boolean;
   /** Whether waiting takes real time, so that a timeline shows it. */
   readonly isPaced: boolean;
+  /** Whether a replay has the real date instead of the recorded one. */
+  readonly hasRealDates?: boolean;
   /** Whether the threads log the lines at which calls wait. */
   readonly logsWaitingLines?: boolean;
   /** Under a debugger, a replay waits for other threads without a limit. This thread waits for the debugger, unless one is attached. */
@@ -85,8 +87,11 @@ export function replayFileName(thread: string): string {
   return `${thread}.json`;
 }
 
-/** How long a replay waits for a step that another thread may cause, before it continues without it. */
+/** How long a replay waits for a step that another thread may cause, beyond its recorded time, if no fact shows that it can't come. */
 export const externalTimeoutMs = 15_000;
+
+/** Exists if a thread of a replay has stopped following its schedule. */
+export const divergedFileName = 'diverged';
 
 /** Contains the message, if the scheduler has failed or a version of Node.js lacks what it needs. */
 export const schedulerFailureFileName = 'scheduler-failure.txt';

@@ -44,7 +44,12 @@ export interface ScheduleStep {
   readonly cause?: StepId;
   /** The number of bytes that arrived, and their checksum. */
   readonly data?: readonly [length: number, checksum: number];
+  /** On a connection to a database: where these bytes end. */
+  readonly answers?: AnswerPosition;
 }
+
+/** A position in what a database has sent on one connection: the number of complete answers before it, and the bytes after the last one. */
+export type AnswerPosition = readonly [count: number, furtherBytes: number];
 
 /** Additional milliseconds by step. The key of a step followed by {@link beforeStart} is a pause before its operation starts. */
 export type Delays = Readonly<Record<string, number>>;
@@ -73,6 +78,8 @@ export interface Turn {
   readonly number: number;
   /** The earlier turns that had no answer yet when it left. They may have waited for a lock, or have only been slow. */
   readonly unanswered: readonly number[];
+  /** The step in which the program has written it. */
+  readonly writtenIn?: StepId | undefined;
 }
 
 /** What one write sends to a database. */
@@ -88,7 +95,6 @@ export interface CommandFacts {
   readonly isShared: boolean;
   /** How many turns were taken when it was written. */
   readonly turnsBefore: number;
-  readonly writtenIn: StepId | undefined;
 }
 
 export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record<string, Origin>> };
@@ -111,6 +117,8 @@ export interface Schedule {
   /** The seed of `Math.random`. */
   readonly seed: number;
   readonly threads: readonly ThreadSchedule[];
+  /** Set if the run has used an outside server. Its clock can't be set back, so a replay has the real date too. */
+  readonly usesRealServer?: boolean;
 }
 
 /** Later steps of a thread are not logged. In a replay, only their delays apply. */
@@ -157,6 +165,8 @@ export interface ScheduledRun {
   readonly waitingLines?: WaitingLines;
   /** Set if a tool, such as a test runner, has loaded user code. */
   readonly isInTool?: true;
+  /** Only of a replay: set if a thread has stopped following its schedule. */
+  readonly hasLeftSchedule?: true;
   /** Set if a trace of the run has one. */
   readonly deadlock?: Deadlock | undefined;
   /** Set if it has ended while calls of the user were waiting, but not in a deadlock. */

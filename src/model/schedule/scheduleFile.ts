@@ -25,8 +25,8 @@ import { type FaultPlan, type RunRules, roles } from './faults.ts';
 import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
 
-/** Versions 1, 8, 9 and 10 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
-export const scheduleFileVersion = 10;
+/** Versions 1 and 8 to 11 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
+export const scheduleFileVersion = 11;
 export const clusterScheduleVersion = 7;
 const clusterVersions: readonly unknown[] = [2, 3, 4, 5, 6, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
@@ -63,7 +63,7 @@ export interface ClusterScheduleFile extends SavedCommand, FaultPlan {
 }
 
 export interface ScheduleFile extends SavedCommand, Schedule {
-  readonly failure: { readonly error: string; readonly signature: string };
+  readonly failure: { readonly error: string; readonly signature: string; readonly details?: string | undefined };
   /** What the command prints even if it passes. */
   readonly usualErrors: readonly string[];
   /** The time limit of a run. */
@@ -74,7 +74,10 @@ export interface ScheduleFile extends SavedCommand, Schedule {
 
 const isAmount = is<number>('a number that is not negative', (value) => isNumber(value) && value >= 0 && value <= Number.MAX_SAFE_INTEGER);
 const location = nullOr(shape({ file: isText, line: isAmount, column: isAmount }));
-const isPair = is('a length and a checksum', (value) => isList(value) && value.length === 2);
+const pairOf = (expected: string): Check<unknown> => {
+  const isPair = is(expected, (value) => isList(value) && value.length === 2);
+  return byForm((value) => (isPair(value) ? listOf(isAmount) : isPair));
+};
 const step = shape({
   id: isText,
   lineage: isText,
@@ -82,7 +85,8 @@ const step = shape({
   atMs: isAmount,
   dateMs: optional(isAmount),
   cause: optional(isText),
-  data: optional(byForm((value) => (isPair(value) ? listOf(isAmount) : isPair))),
+  data: optional(pairOf('a length and a checksum')),
+  answers: optional(pairOf('a number of answers and a length')),
 });
 const thread = shape({
   // It becomes the name of a file.
@@ -93,10 +97,10 @@ const thread = shape({
   delays: recordOf(isAmount),
   holdsUserBuffers: optional(isBoolean),
   sleepsAnyTime: optional(isBoolean),
-  turns: optional(recordOf(shape({ number: isAmount, unanswered: listOf(isAmount) }))),
+  turns: optional(recordOf(shape({ number: isAmount, unanswered: listOf(isAmount), writtenIn: optional(isText) }))),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
-const failure = shape({ error: isText, signature: isText });
+const failure = shape({ error: isText, signature: isText, details: optional(isText) });
 const nodes = byForm((value) => (isText(value) ? oneOf(roles) : listOf(isText)));
 const anchor = byForm((value) => (Object(value).event === undefined ? shape({ atMs: isAmount }) : shape({ event: isText, nth: isAmount })));
 const fault = shape({
@@ -153,6 +157,7 @@ const file = shape({
   thread: isText,
   seed: isAmount,
   threads: listOf(thread),
+  usesRealServer: optional(isBoolean),
 });
 
 /** What was expected and where; null if it is a valid fault. */
@@ -173,7 +178,13 @@ export function parseScheduleFile(json: string, name: string): ScheduleFile | Cl
   const problem = problemOf(clusterVersions.includes(value?.version) ? clusterFile : file, value, '');
   if (problem !== null) throw new TraceFormatError('TRACE_DAMAGED', `${name}: ${problem}; run "explore" again`);
   const schedule = value as ScheduleFile | ClusterScheduleFile;
-  return isOfCluster(schedule) ? { ...schedule, rules: rulesOf(schedule) } : schedule;
+  return isOfCluster(schedule) ? { ...schedule, rules: rulesOf(schedule) } : withRealServer(schedule);
+}
+
+/** Before version 11, only the turns of its commands show that a run has used a server. */
+function withRealServer(schedule: ScheduleFile): ScheduleFile {
+  const hasCommands = schedule.threads.some(({ turns }) => turns !== undefined);
+  return schedule.version < 11 && hasCommands ? { ...schedule, usesRealServer: true } : schedule;
 }
 
 /** Adds what the release that wrote the file took for granted. Of those with version 2, only release 7 saved a signature as its text. */

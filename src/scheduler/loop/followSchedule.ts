@@ -2,11 +2,12 @@
 
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import { isBackground, type ScheduleStep, type StepId, type ThreadSchedule } from '../../model/schedule/schedule.ts';
-import { crc32 } from '../../model/stored/crc32.ts';
-import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
+import { nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
+import type { DeadEnds } from './deadEnds.ts';
 import type { Decision, Order } from './decision.ts';
 import type { LoopParts, Phases } from './phases.ts';
+import { chooseLength } from './recordedChunks.ts';
 import { operationIdOf } from './timers.ts';
 
 /** Within one thread, only the operating system can be late. */
@@ -25,16 +26,18 @@ export class Replay implements Order {
   readonly #parts: LoopParts;
   readonly #recorded: ThreadSchedule;
   readonly #afterwards: Phases;
+  readonly #deadEnds: DeadEnds;
   readonly #timeoutMs: number;
   #position = 0;
   #waitingSinceMs: number | undefined;
 
   /** @param afterwards - decides after the last step, and after the run has diverged. The launcher finds out where from the log */
-  constructor(parts: LoopParts, recorded: ThreadSchedule, isDebugged: boolean, afterwards: Phases) {
+  constructor(parts: LoopParts, recorded: ThreadSchedule, isDebugged: boolean, afterwards: Phases, deadEnds: DeadEnds) {
     this.#parts = parts;
     this.#recorded = recorded;
     this.#timeoutMs = isDebugged ? Number.POSITIVE_INFINITY : externalTimeoutMs;
     this.#afterwards = afterwards;
+    this.#deadEnds = deadEnds;
     parts.timers.keepPending();
     for (const id of findRepeatedEnds(recorded)) parts.operations.endingAgain.add(id);
     parts.steps.onStep = (step, site) => this.#follow(step, site.isBackground);
@@ -51,10 +54,16 @@ export class Replay implements Order {
     return this.#candidates().at(-1)?.id;
   }
 
+  /** The thread ends by itself. Only a synchronous wait can still follow, in a listener of `exit`. */
+  noteExit(): void {
+    const next = this.#candidates().at(-1);
+    if (next !== undefined && next.kind !== 'return') this.#diverge();
+  }
+
   decide(hasWaited: boolean): Decision {
     const candidates = this.#candidates();
     if (candidates.length === 0) return this.#afterwards.decide(hasWaited);
-    const { time, operations, timers } = this.#parts;
+    const { operations, timers } = this.#parts;
     this.#waitingSinceMs ??= realMs();
     const keepsRunning = operations.ready().length > 0 || timers.hasReferencedTimers || timers.hasReferencedImmediates;
     // The event loop may have run empty at this point, which `beforeExit` listeners see. Only a wait shows that.
@@ -63,10 +72,11 @@ export class Replay implements Order {
       const decision = this.#runIfReady(step);
       if (decision !== undefined) return decision;
     }
-    const background = this.#runBackground(candidates.at(-1)!.atMs);
+    const next = candidates.at(-1)!;
+    const background = this.#runBackground(next.atMs);
     if (background !== undefined) return background;
-    if (this.#waitedMs() > (time.isSkipping ? localTimeoutMs : this.#timeoutMs)) {
-      this.#stop();
+    if (this.#deadEnds.isUnreachable(next) || this.#isOverdue(next)) {
+      this.#diverge();
       return this.#afterwards.decide(false);
     }
     return { kind: 'wait', ms: checkIntervalMs, keepsRunning };
@@ -80,18 +90,28 @@ export class Replay implements Order {
     return end < steps.length ? steps.slice(this.#position, end + 1) : [];
   }
 
-  #follow({ id }: ScheduleStep, isInBackground: boolean): void {
+  #follow(ran: ScheduleStep, isInBackground: boolean): void {
     const candidates = this.#candidates();
+    if (candidates.length === 0) return;
+    this.#deadEnds.noteStep(ran);
     // If this is the last step of the replay, its immediates must still come before the next timer.
-    if (candidates.length > 0) this.#afterwards.onOtherCallback();
-    const index = candidates.findIndex((step) => step.id === id);
+    this.#afterwards.onOtherCallback();
+    const index = candidates.findIndex(({ id }) => id === ran.id);
     if (index >= 0) this.#position += index + 1;
-    else if (!isInBackground) this.#stop();
+    else if (!isInBackground) this.#diverge();
     if (!isInBackground) this.#waitingSinceMs = undefined;
   }
 
-  #stop(): void {
+  #diverge(): void {
     this.#position = this.#recorded.steps.length;
+    this.#deadEnds.announceDivergence();
+  }
+
+  /** The last resort, for a peer that has not sent what it did in the recording. */
+  #isOverdue({ atMs }: ScheduleStep): boolean {
+    if (this.#parts.time.isSkipping) return this.#waitedMs() > localTimeoutMs;
+    const recordedWaitMs = atMs - (this.#recorded.steps[this.#position - 1]?.atMs ?? 0);
+    return this.#waitedMs() > recordedWaitMs + this.#timeoutMs;
   }
 
   #waitedMs(): number {
@@ -111,27 +131,13 @@ export class Replay implements Order {
     const callback = operation && operations.peek(operation);
     if (callback === undefined || nextStepId(operation!) !== step.id) return undefined;
     if (step.data === undefined || callback.bytes === undefined) return this.#runAt(step.atMs, () => steps.deliver(operation!));
-    const length = this.#chooseLength(operation!.held, step.data);
+    const length = chooseLength(operation!, step, this.#waitedMs() > chunkTimeoutMs);
     return length === undefined ? undefined : this.#runAt(step.atMs, () => steps.deliver(operation!, length));
   }
 
   #runTimer(step: StepId, timeMs: number): void {
     if (this.#recorded.sleepsAnyTime) this.#parts.timers.fire(step);
     else this.#parts.timers.runTimers(timeMs);
-  }
-
-  /**
-   * The operating system cuts a stream into chunks by chance, so the recorded ones are restored. If the bytes differ, for example by a
-   * port number, the nearest boundary is used. Returns undefined if more bytes are expected.
-   */
-  #chooseLength(held: readonly Callback[], [length, checksum]: NonNullable<ScheduleStep['data']>): number | undefined {
-    const chunks = leadingChunks(held);
-    const ends: number[] = [];
-    for (const { bytes } of chunks) ends.push((ends.at(-1) ?? 0) + bytes!.length);
-    const total = ends.at(-1)!;
-    if (total < length) return chunks.length < held.length || this.#waitedMs() > chunkTimeoutMs ? total : undefined;
-    if (crc32(joinBytes(chunks, length)) === checksum) return length;
-    return ends.reduce((nearest, end) => (Math.abs(end - length) < Math.abs(nearest - length) ? end : nearest));
   }
 
   /** Runs background work that the recording does not have at this point, because the next step may depend on it. */

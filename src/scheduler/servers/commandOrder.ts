@@ -19,8 +19,6 @@ const patienceMs = { usual: 100, whenLate: 10 };
  * choose another victim of a deadlock than in a replay.
  */
 const heldPatienceMs = 500;
-/** After this time, a replay gives up the recorded turns. */
-const maxReplayWaitMs = 8000;
 
 export interface Ticket {
   isBlocked(isDue: boolean): boolean;
@@ -34,7 +32,6 @@ interface OrderParts {
   readonly turns: Turns;
   readonly plan: Plan;
   readonly log: ThreadLog;
-  readonly isDebugged: boolean;
   readonly replay: Replay | undefined;
   readonly recorded: ThreadSchedule['turns'];
 }
@@ -44,8 +41,6 @@ export class CommandOrder {
   readonly #backlog = new Backlog();
   /** The turn that this thread has taken for a step that has yet to run. */
   #claim: { readonly id: StepId; readonly turn: number } | undefined;
-  #hasGivenUp = false;
-  #awaited: { readonly id: StepId; readonly sinceMs: number } | undefined;
 
   constructor(parts: OrderParts) {
     this.#parts = parts;
@@ -103,14 +98,11 @@ export class CommandOrder {
   }
 
   #awaitsRecorded(id: StepId): boolean {
-    const { turns, isDebugged, recorded } = this.#parts;
+    const { turns, recorded } = this.#parts;
     const turn = recorded?.[id];
-    if (turn === undefined || this.#hasGivenUp) return !turns.isOver(turns.last, patienceMs.usual);
+    if (turn === undefined) return !turns.isOver(turns.last, patienceMs.usual);
     const isNext = turns.isOver(turn.number - 1, patienceMs.usual);
-    if (isNext && turns.openBefore(turn.number).every((open) => turn.unanswered.includes(open))) return false;
-    if (this.#awaited?.id !== id) this.#awaited = { id, sinceMs: realMs() };
-    this.#hasGivenUp = !isDebugged && realMs() - this.#awaited.sinceMs > maxReplayWaitMs;
-    return true;
+    return !isNext || turns.openBefore(turn.number).some((open) => !turn.unanswered.includes(open));
   }
 
   #reserve({ id, count, minMs, maxMs }: Overtaking): Ticket {

@@ -8,6 +8,7 @@ import type { Operation } from '../operations.ts';
 import type { Sites } from '../sites.ts';
 import type { Resources } from '../sources/resources.ts';
 import type { ThreadLog } from '../threadLog.ts';
+import { AnswerEnds } from './answerEnds.ts';
 import type { CommandOrder } from './commandOrder.ts';
 import type { CommandWrite, Holder } from './heldConnection.ts';
 import type { HeldWrites } from './heldWrites.ts';
@@ -34,7 +35,9 @@ export function scheduleCommands(writes: HeldWrites, resources: Resources, parts
     },
     open(handle, protocol, onRead) {
       const socket = resources.get(handle)!.operation!;
-      socket.onBytes = (bytes) => onRead(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+      const answers = new AnswerEnds();
+      socket.answers = answers;
+      socket.onBytes = (bytes) => answers.read(bytes, onRead);
       return new ScheduledCommands(parts, socket, protocol);
     },
   });
@@ -78,6 +81,7 @@ class ScheduledCommands implements Holder {
     const index = operation.stepCount + operation.held.length;
     const id = `${operation.id}#${index}`;
     const turnsBefore = turns.last;
+    const writtenIn = steps.running?.id;
     const ticket = order.ticketFor(id);
     const names = [...new Set(statements.map(({ name }) => name))];
     const command = {
@@ -87,7 +91,6 @@ class ScheduledCommands implements Holder {
       socket: this.#socket.id,
       isShared: this.#isRedis,
       turnsBefore,
-      writtenIn: steps.running?.id,
     };
     steps.mark(`${operation.lineage}#${index}${beforeStart}`);
     operations.hold(operation, {
@@ -95,7 +98,7 @@ class ScheduledCommands implements Holder {
       isBlocked: ticket.isBlocked,
       run: () => {
         const number = ticket.take();
-        log.write(['command', id, { number, unanswered: turns.openBefore(number) }, command]);
+        log.write(['command', id, { number, unanswered: turns.openBefore(number), writtenIn }, command]);
         send();
         const awaitsAnswer = this.#followsAnswers && statements.every(({ role }) => role !== 'blocking');
         if (awaitsAnswer) this.#open.set(number, lastAnswer);
@@ -109,6 +112,7 @@ class ScheduledCommands implements Holder {
   }
 
   answered(count: number): void {
+    this.#socket.answers!.noteAnswers(count);
     this.#followsAnswers = Number.isFinite(count);
     for (const [turn, lastAnswer] of this.#open) {
       if (lastAnswer > count) return;

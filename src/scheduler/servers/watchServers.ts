@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import {
   addressOf,
   type Endpoint,
+  findOutsideServers,
   type Peer,
   type SentCommand,
   type ServerLogLine,
@@ -14,7 +15,7 @@ import { observe, observeInstance } from '../../tracer/base/patch.ts';
 import { visitWrittenBytes } from '../../tracer/features/services/writtenBytes.ts';
 import { observeReads } from '../../tracer/sources/socketReads.ts';
 import type { Internals, Methods } from '../internals.ts';
-import { openSharedLog } from '../sharedLog.ts';
+import { openSharedLog, openSharedLogReader } from '../sharedLog.ts';
 import { CommandReader } from './commandReader.ts';
 
 interface Handle {
@@ -30,14 +31,23 @@ interface NodeSocket {
   readonly _host?: string | null;
 }
 
+export interface WatchedServers {
+  /** Whether any thread of the run has reached an outside server by now. */
+  hasOutsideServer(): boolean;
+  /** Called when this thread has reached any server, before the program learns that. */
+  onContact?: () => void;
+}
+
 const part = 'servers';
 
 /**
  * @param isProgram - whether the thread runs the user's code by now, or was started by it. Otherwise it is a tool, of which only
  * databases and writes count: a migration is the user's business, but npm's check for updates is not.
  */
-export function watchServers(internals: Internals, folder: string, isProgram: () => boolean): void {
+export function watchServers(internals: Internals, folder: string, isProgram: () => boolean): WatchedServers {
   const log = openSharedLog<ServerLogLine>(internals, join(folder, serversFileName));
+  const readLog = openSharedLogReader<ServerLogLine>(internals, join(folder, serversFileName));
+  const watched: WatchedServers = { hasOutsideServer: () => findOutsideServers(readLog()).length > 0 };
   const peers = new WeakMap<Handle, Peer>();
   const peerOf = (handle: Handle | undefined): Peer | undefined => handle && (peers.get(handle) ?? peerOf(handle._parent));
   const logContact = (handle: Handle, command: SentCommand | null, isDatabase = false): void => {
@@ -49,6 +59,7 @@ export function watchServers(internals: Internals, folder: string, isProgram: ()
   watchConnections(internals, (handle, peer) => {
     peers.set(handle, peer);
     logContact(handle, null);
+    watched.onContact?.();
   });
   watchCommands((handle) => peerOf(handle) !== undefined, logContact);
   watchDatagrams(internals, (peer) => {
@@ -58,6 +69,7 @@ export function watchServers(internals: Internals, folder: string, isProgram: ()
   observe(part, prototypeOf(internals, 'http2', 'Http2Session'), 'consume', {
     before: (_, [handle]) => logContact(handle as Handle, { protocol: 'HTTP/2', name: null, effect: 'unknown' }),
   });
+  return watched;
 }
 
 function watchListeners(internals: Internals, onListen: (endpoint: Endpoint) => void): void {

@@ -6,21 +6,37 @@ import type { WallClock } from '../wallClock.ts';
 /** Entries of `process.moduleLoadList` for the modules whose native code reads the clock by itself. */
 const withRealClock = ['NativeModule sqlite', 'NativeModule ffi', 'NativeModule wasi'];
 
-/** Returns a function to call before time passes, which checks the modules of Node.js that were loaded. */
-export function watchNativeWork(wallClock: WallClock): () => void {
+/**
+ * Returns a function to call before time passes, which checks the modules of Node.js that were loaded.
+ * @param onUnseenWork - is called when work starts that can continue the program outside of a step
+ */
+export function watchNativeWork(wallClock: WallClock, onUnseenWork?: () => void): () => void {
   for (const [owner, name] of [
     [process, 'dlopen'],
     [Atomics, 'waitAsync'],
   ] as const) {
     intercept(owner, name, (call, self, args) => {
       wallClock.share();
+      onUnseenWork?.();
       return Reflect.apply(call, self, args);
     });
   }
+  if (onUnseenWork !== undefined) watchCompiling(onUnseenWork);
   const { moduleLoadList } = process as unknown as { readonly moduleLoadList: readonly string[] };
   let checked = 0;
   return () => {
     if (withRealClock.some((name) => moduleLoadList.includes(name, checked))) wallClock.share();
     checked = moduleLoadList.length;
   };
+}
+
+/** V8 compiles WebAssembly in threads of its own. With `--jitless`, it has none. */
+function watchCompiling(onStart: () => void): void {
+  const compiler: object | undefined = Reflect.get(globalThis, 'WebAssembly');
+  if (compiler === undefined) return;
+  for (const name of ['compile', 'compileStreaming', 'instantiate', 'instantiateStreaming'])
+    intercept(compiler, name, (call, self, args) => {
+      onStart();
+      return Reflect.apply(call, self, args);
+    });
 }

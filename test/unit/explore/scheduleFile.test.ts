@@ -13,10 +13,15 @@ it('reads a valid file, without its control characters', () => {
   expect(parseScheduleFile(JSON.stringify(valid), 'f').failure?.error).toBe('\ufffd]0;title');
 });
 
+it('takes the commands of a schedule before version 11 for the use of a real server', () => {
+  const files = [withThread({ turns: { 'a.1#0': { number: 1, unanswered: [] } } }), withThread({})];
+  expect(files.map((json) => parseScheduleFile(json, 'f').usesRealServer)).toEqual([true, undefined]);
+});
+
 it.each([
   ['{"version":', 'f: expected a .schedule.json file from "explore", found no valid JSON'],
   ['null', 'f: the file: expected an object, found null'],
-  ['{"version":11}', 'f: expected version 10, found 11'],
+  ['{"version":12}', 'f: expected version 11, found 12'],
   [JSON.stringify({ ...valid, version: 2, faults: [{ kind: 'flood' }] }), 'faults.0.kind: expected delay, lose, '],
   [withThread({ name: '../../.bashrc' }), 'threads.0.name: expected the name of a thread, found "../../.bashrc"'],
   [withThread({ steps: [{ ...step, kind: 'toString' }] }), 'threads.0.steps.0.kind: expected a kind of step'],
