@@ -42,6 +42,8 @@ const maxPredictions = 12;
 /** Enough to swap two steps that are next to each other. */
 const swapMs = 1;
 const maxControls = 3;
+/** The clocks and timers of processes count whole milliseconds. With a real server, chance decides below that. */
+const realResolutionMs = 1;
 
 /** Delays that may each replace all those of `changed`: they put a delayed step behind the last one that has overtaken it. Longest first. */
 export function singleDelaysFor(changed: Schedule, undelayed: Schedule): readonly Delay[] {
@@ -173,7 +175,8 @@ export class Shrinker {
     this.samples.push(this.changed, ...(others.length === 0 ? [this.unchanged] : []));
     const threadOf = (run?: Run): ThreadSchedule | undefined => run?.schedule.threads.find(({ name }) => name === last.thread);
     let low = threadOf(this.samples[1]);
-    for (let [lowMs, highMs] = [0, last.ms]; highMs - lowMs > resolutionMs;) {
+    const precisionMs = this.changed.schedule.usesRealServer ? realResolutionMs : resolutionMs;
+    for (let [lowMs, highMs] = [0, last.ms]; highMs - lowMs > precisionMs;) {
       if (this.#isTimeUp()) return void this.samples.splice(0);
       const high = this.samples.length > maxPredictions ? undefined : threadOf(this.changed);
       const ms = (low && high && predictDuration(low, lowMs, high, highMs)) ?? middleOf(lowMs, highMs);

@@ -9,7 +9,7 @@ import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { RowConflicts } from '../run.ts';
 import { type Delay, planOf } from '../shrink.ts';
 import { findEffects, findSlowCause } from './causes.ts';
-import { conflict, keyOf, type OrderedCommand, orderedCommands, shareConnection } from './orderedCommands.ts';
+import { conflict, keyOf, type OrderedCommand, orderedCommands, shareConnection, statementOf } from './orderedCommands.ts';
 
 export interface LateWrite {
   readonly delay: Delay;
@@ -19,8 +19,8 @@ export interface LateWrite {
 
 type Hold = Overtaking | LateWrite;
 
-/** `names`: of the held command and of its rival. */
-export type CommandAim = Hold & { readonly names: readonly string[] };
+/** `statements`: of the held command and of its rival. */
+export type CommandAim = Hold & { readonly statements: readonly string[] };
 
 type Conflict = (a: OrderedCommand, b: OrderedCommand) => boolean;
 
@@ -46,31 +46,32 @@ export function aimCommands(run: ScheduledRun, mayShareRow: RowConflicts = () =>
     for (const rival of new Set([rivals[0]!, rivals.at(-1)!])) {
       const hold = aimAt(held, rival, passing.indexOf(rival) + 1);
       const rank = Number(!afterRead.has(held)) + Number(held.onlyReads) + (rival === rivals[0] ? 0 : 2);
-      const key = `${kindOf(held, commands)} ${rival.name} ${rank}`;
+      const key = `${kindOf(held, commands)} ${statementOf(rival)} ${rank}`;
       if (hold === undefined || aims.has(key)) continue;
-      aims.set(key, { rank, distance: rival.turn - held.turn, aim: { ...hold, names: [held.name, rival.name] } });
+      aims.set(key, { rank, distance: rival.turn - held.turn, aim: { ...hold, statements: [held, rival].map(statementOf) } });
     }
   }
   return [...aims.values()].sort((a, b) => a.rank - b.rank || a.distance - b.distance).map(({ aim }) => aim);
 }
 
-/** The aims whose commands have another order in the two runs. Only names compare, because a pool lends other connections in each run. */
+/** The aims whose commands have another order in the two runs. */
 export function findSwappedAims(aims: readonly CommandAim[], a: ScheduledRun, b: ScheduledRun): readonly CommandAim[] {
-  const namesInA = orderedCommands(a.schedule).map(({ name }) => name);
-  const namesInB = orderedCommands(b.schedule).map(({ name }) => name);
-  return aims.filter(({ names }) => {
-    const isAimedAt = (name: string): boolean => names.includes(name);
-    return namesInA.filter(isAimedAt).join() !== namesInB.filter(isAimedAt).join();
+  const inA = orderedCommands(a.schedule).map(statementOf);
+  const inB = orderedCommands(b.schedule).map(statementOf);
+  return aims.filter(({ statements }) => {
+    const isAimedAt = (statement: string): boolean => statements.includes(statement);
+    return inA.filter(isAimedAt).join() !== inB.filter(isAimedAt).join();
   });
 }
 
 /** Whether the rival has not overtaken in the run with this aim, as when it came too late, or a pool has lent other connections. */
 export function hasMissed(aim: CommandAim, { schedule }: ScheduledRun): boolean {
   if ('delay' in aim) return false;
-  const [heldName, rivalName] = aim.names;
+  const [heldStatement, rivalStatement] = aim.statements;
   const commands = orderedCommands(schedule);
-  const held = commands.find(({ thread, step, name }) => thread.name === aim.thread && step.id === aim.id && name === heldName);
-  return held === undefined || !commands.some(({ name, turn }) => name === rivalName && held.turnsBefore < turn && turn < held.turn);
+  const held = commands.find((each) => each.step.id === aim.id && statementOf(each) === heldStatement);
+  if (held === undefined) return true;
+  return !commands.some((each) => statementOf(each) === rivalStatement && held.turnsBefore < each.turn && each.turn < held.turn);
 }
 
 /** Unlike the writes of a seed, these may rely on what was read. */
@@ -99,7 +100,7 @@ function representatives(commands: readonly OrderedCommand[]): readonly OrderedC
 /** The command before it tells the second UPDATE of a transaction from the first. */
 function kindOf({ name, thread, socket, turn }: OrderedCommand, commands: readonly OrderedCommand[]): string {
   const previous = commands.findLast((other) => other.turn < turn && other.thread === thread && other.socket === socket);
-  return `${previous?.name} ${name}`;
+  return `${thread.name} ${previous?.name} ${name}`;
 }
 
 function gapMs(earlier: OrderedCommand, later: OrderedCommand): number {

@@ -5,7 +5,7 @@ import { removeUnneeded } from '../removeUnneeded.ts';
 import { haveSameOutcome, type Run } from '../run.ts';
 import { type Delay, delaysOf, planOf } from '../shrink.ts';
 import { type DecidingCommands, findDecidingCommands, type RunPlan } from './decidingCommands.ts';
-import { type OrderedCommand, orderedCommands } from './orderedCommands.ts';
+import { type OrderedCommand, orderedCommands, statementOf } from './orderedCommands.ts';
 
 /** All runs keep the other delays that are needed, so that the last one alone decides. Null if anything but commands was delayed. */
 export async function findDelayedCommands(found: Run, run: RunPlan): Promise<DecidingCommands | null> {
@@ -27,7 +27,7 @@ export async function findDelayedCommands(found: Run, run: RunPlan): Promise<Dec
   if (last === undefined || held === undefined) return null;
 
   const count = held.turn - held.turnsBefore - 1;
-  const aim = { thread: last.thread, id: last.id, count, minMs: 0, maxMs: 2 * last.ms, names: [held.name] };
+  const aim = { thread: last.thread, id: last.id, count, minMs: 0, maxMs: 2 * last.ms, statements: [statementOf(held)] };
   return findDecidingCommands(aim, changed, (plan) => run(withDelays(plan, others)));
 }
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { createGrowingText } from '../../../src/cli/explore/explorationText.ts';
 import { describeReplay } from '../../../src/cli/explore/replayText.ts';
 import { styleFor } from '../../../src/cli/terminal/style.ts';
-import { aimCommands } from '../../../src/explore/commands/aimCommands.ts';
+import { aimCommands, findSwappedAims } from '../../../src/explore/commands/aimCommands.ts';
 import { explainCommands, explainStatements, findDecidingCommands } from '../../../src/explore/commands/decidingCommands.ts';
 import { orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
 import { Exploration } from '../../../src/explore/exploration.ts';
@@ -50,7 +50,7 @@ const cause = 'It fails when SELECT stock reaches the server before UPDATE stock
 
 it('holds a write of what was read before the writes of a seed', () => {
   const [first] = aimCommands(runOf(['INSERT users', 'SELECT users', 'SELECT stock once', ...race]));
-  expect(first.names).toEqual(race);
+  expect(first.statements).toEqual(race.map((name) => `main ${name}`));
 });
 
 it('prefers the commands that share a row if many share a table', async () => {
@@ -62,6 +62,20 @@ it('names the two commands of a failure that a schedule without an aim has found
   const byChance = { id: idOf('UPDATE stock'), count: 1 };
   const run = async ({ seed, overtaking }) => runOf(shop, seed === 0 ? overtaking : byChance);
   expect(await explore({ run })).toMatchObject({ cause });
+});
+
+it('tells one statement of two processes apart', () => {
+  const inOrder = (...names) => {
+    const threads = names.map((name, at) => {
+      const [thread] = runOf(['UPDATE stock']).schedule.threads;
+      thread.steps[0].dateMs = 1;
+      thread.turns[idOf('UPDATE stock')].number = at + 1;
+      return { ...thread, name };
+    });
+    return { schedule: { seed: 0, threads } };
+  };
+  const usual = inOrder('api', 'worker');
+  expect(findSwappedAims(aimCommands(usual), usual, inOrder('worker', 'api'))).toHaveLength(1);
 });
 
 it('holds a command for as long as its rival has computed', () => {
@@ -95,7 +109,8 @@ function sharedRunOf(names, failure) {
   const [thread] = run.schedule.threads;
   for (const name of names) {
     thread.steps.unshift({ id: `input of ${name}`, kind: 'data', atMs: 0 });
-    Object.assign(thread.origins[idOf(name)].command, { socket: 'redis', writtenIn: `input of ${name}` });
+    thread.origins[idOf(name)].command.socket = 'redis';
+    thread.turns[idOf(name)].writtenIn = `input of ${name}`;
   }
   return { ...run, failure };
 }

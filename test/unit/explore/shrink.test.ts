@@ -39,3 +39,20 @@ it('finds the needed delays among any number of others, and the threshold of the
     { numRuns: 30 },
   );
 });
+
+it('with a real server, finds the threshold only to a millisecond', async () => {
+  const withServer = (delays: Delays): Run => {
+    const run = runWith(delays, ['site.1#0']);
+    return { ...run, schedule: { ...run.schedule, usesRealServer: true } };
+  };
+  const shrinker = new Shrinker(
+    withServer({ 'site.1#0': 100 }),
+    withServer({}),
+    async ({ delays }) => withServer(delays.main),
+    () => false,
+  );
+  await shrinker.shrink();
+  const [highMs, lowMs] = [shrinker.changed, shrinker.unchanged].map(({ schedule }) => delaysOf(schedule)[0].ms);
+  expect(highMs - lowMs).toBeGreaterThan(0.4);
+  expect(highMs - lowMs).toBeLessThanOrEqual(1);
+});
