@@ -1,7 +1,7 @@
 // Finds the first step at which a replay differs from its recording.
 
 import type { DecidingEvent } from '../model/schedule/report.ts';
-import { maxSteps, type Schedule, userSteps } from '../model/schedule/schedule.ts';
+import { maxSteps, type Schedule, type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { describeAlike, describeScheduleStep } from './describeStep.ts';
 
 export interface Divergence {
@@ -13,6 +13,25 @@ export interface Divergence {
   readonly found: DecidingEvent | null;
   /** An earlier step at which other bytes arrived than were recorded, which may be the reason. */
   readonly otherData: DecidingEvent | null;
+}
+
+/** Such a replay says nothing about its recording, whatever its result is. A process that is ended by another one may get less far. */
+export function hasDiverged(recording: Pick<ScheduledRun, 'schedule' | 'ended'>, replay: ScheduledRun): boolean {
+  if (replay.hasLeftSchedule || !keepsOrderOfCommands(recording.schedule, replay.schedule)) return true;
+  const divergence = findDivergence(recording.schedule, replay.schedule);
+  if (divergence === null) return false;
+  const hasWaitedInVain = replay.ended === 'timeLimit' && recording.ended !== 'timeLimit';
+  return divergence.found !== null || hasWaitedInVain;
+}
+
+/** Each thread can keep its own order while the commands of two threads change places. */
+function keepsOrderOfCommands(recording: Schedule, replay: Schedule): boolean {
+  const pairs = recording.threads.flatMap(({ name, turns = {} }) => {
+    const replayed = replay.threads.find((thread) => thread.name === name)?.turns ?? {};
+    return Object.entries(turns).flatMap(([id, { number }]) => (replayed[id] ? [{ recorded: number, now: replayed[id].number }] : []));
+  });
+  pairs.sort((a, b) => a.recorded - b.recorded);
+  return pairs.slice(1).every(({ now }, index) => now > pairs[index]!.now);
 }
 
 /** Returns null if all recorded steps ran in their order. A thread in which another step ran comes before one that only ended early. */

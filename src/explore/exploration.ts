@@ -7,6 +7,7 @@ import { type TranslatableText, translatableText } from '../model/texts/translat
 import { type CommandAim, planOfAim } from './commands/aimCommands.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
 import { findDelayedCommands } from './commands/delayedCommands.ts';
+import { confirmFailure, type Repeater, verifications } from './confirmation.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { withNewSecond } from './newSecond.ts';
 import { outcomeOfRun } from './outcomeOfRun.ts';
@@ -15,6 +16,7 @@ import { Planner } from './planner.ts';
 import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner } from './run.ts';
 import { delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
 import { aimDelays } from './strategies.ts';
+import { timeIsUp, undone, withTimeLimit } from './timeLimit.ts';
 
 export interface SearchOptions {
   /** The seed of the baseline run. The others follow it. */
@@ -22,6 +24,7 @@ export interface SearchOptions {
   readonly maxRuns: number | null;
   /** How many runs may be pending at a time. What the runs do can lower it. */
   readonly jobs: () => number;
+  /** From then on, no run starts, except for the first one. */
   readonly isTimeUp: () => boolean;
   /** Returns whether the time for shrinking is up, which starts with this call. */
   readonly startShrinking: () => () => boolean;
@@ -38,6 +41,9 @@ export interface ExplainedFailure {
   readonly story: FailureExplanation;
   /** The two events in the passing run, if they are other steps there. */
   readonly passingOrder?: readonly DecidingEvent[];
+  /** Set once its confirmation is complete. */
+  readonly isConfirmed?: true;
+  readonly hasDivergedReplay?: boolean;
 }
 
 /** A run that differs from the baseline in passing or failing. */
@@ -51,14 +57,19 @@ interface ChangedRun {
 const runsBeforeVariables = 6;
 /** After this many failures that their delays don't repeat, the search for one that they do ends. */
 const maxUnshrinkable = 3;
-/** How often the failing and the passing run are replayed for the final report. Chance passes this test once in 64 times. */
-const verifications = 3;
 /** How often both runs are repeated from their plans before the report names the seed, or the delays. Chance passes once in 4ⁿ times. */
 const repeats = { ofSeed: 5, ofDelays: 2 };
 
 export const canceledAfterFailure: TranslatableText = translatableText(
   'A run failed, but the search was canceled before it could repeat the failure.',
 );
+
+const inexactReplays = {
+  realDate: translatableText(
+    'A replay is not exact: the program uses a real server, so it gets the real date and that server’s current data. A failure that depends on them may not repeat.',
+  ),
+  diverged: translatableText('A replay did not follow this schedule, so it was not counted. The same delays caused the failure again.'),
+};
 
 /** Its results are valid at all times, also after the runner has rejected a call. */
 export class Exploration {
@@ -82,9 +93,11 @@ export class Exploration {
   #planner: Planner | undefined;
   #unshrinkable = 0;
   #hasFailed = false;
+  /** What the time of the search was too short for. */
+  #undone: TranslatableText | undefined;
 
   constructor(runner: Runner, options: SearchOptions) {
-    this.#runner = runner;
+    this.#runner = withTimeLimit(runner, () => this.baseline !== undefined && options.isTimeUp());
     this.#options = options;
   }
 
@@ -93,9 +106,10 @@ export class Exploration {
     return this.#orders.size;
   }
 
-  /** Why a search that reports no failure means less than it seems to. */
+  /** Why its result means less than it seems to. */
   get doubts(): readonly TranslatableText[] {
-    if (!this.hasPassed || this.failure !== undefined || this.unconfirmed.length > 0) return [];
+    if (this.failure !== undefined) return this.#doubtsAbout(this.failure);
+    if (!this.hasPassed || this.unconfirmed.length > 0) return [];
     if (this.#hasFailed) return [canceledAfterFailure];
     if (this.orders > 1) return [];
     return [
@@ -105,16 +119,43 @@ export class Exploration {
     ];
   }
 
+  #doubtsAbout({ failing, hasDivergedReplay }: ExplainedFailure): readonly TranslatableText[] {
+    return [
+      ...(this.#undone ? [this.#undone] : []),
+      ...(failing.schedule.usesRealServer ? [inexactReplays.realDate] : []),
+      ...(hasDivergedReplay ? [inexactReplays.diverged] : []),
+    ];
+  }
+
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
     this.#planner = new Planner(this.baseline!, this.#options.seed);
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
-      if (found === undefined) continue;
-      if (await this.#isDataSpoiled(this.baseline!)) return;
-      if (await this.#explainByCommands(found)) return;
-      if (await this.#investigate(found.seed, found.run, this.baseline!)) return;
+      if (found !== undefined && (await this.#followUp(found, this.baseline!))) return;
     }
+    if (this.failure !== undefined && this.#options.isTimeUp()) this.#undone = undone.explaining;
+  }
+
+  /** Returns whether the search ends. */
+  async #followUp(found: ChangedRun, baseline: Run): Promise<boolean> {
+    try {
+      if (await this.#isDataSpoiled(baseline)) return true;
+      return (await this.#explainByCommands(found)) || (await this.#investigate(found.seed, found.run, baseline));
+    } catch (error) {
+      if (error !== timeIsUp) throw error;
+      this.#keepUnfinished(found, baseline);
+      return true;
+    }
+  }
+
+  /** A run has failed, so the lack of time must not turn that into "No failure". */
+  #keepUnfinished({ seed, run }: ChangedRun, baseline: Run): void {
+    if (this.failure === undefined) {
+      this.failure = { seed, ...byOutcome(run, baseline), story: unknownOrder };
+      this.#undone = undone.repeating;
+    } else if (this.failure.story.order === null) this.#undone = undone.explaining;
+    else if (!this.failure.isConfirmed) this.#undone = undone.confirming;
   }
 
   get #jobs(): number {
@@ -164,7 +205,8 @@ export class Exploration {
       }
     };
     await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
-    if (errors.length > 0) throw errors[0];
+    const problems = errors.filter((error) => error !== timeIsUp);
+    if (problems.length > 0) throw problems[0];
     return changed.sort((a, b) => a.seed - b.seed)[0];
   }
 
@@ -241,7 +283,7 @@ export class Exploration {
     const story = explainFailure(failing, passing, shrinker.samples, shrinker.readings);
     const isKept = await this.#keepIfRepeatable({ seed, failing, passing, story: { ...story, delays: [] } });
     if (!isKept) this.failure = earlier;
-    else this.failure = { seed, failing, passing, story: { ...story, delays: await this.#confirmDelays(story, shrinker, undelayed) } };
+    else this.failure = { ...this.failure, story: { ...story, delays: await this.#confirmDelays(story, shrinker, undelayed) } };
     return isKept;
   }
 
@@ -267,22 +309,21 @@ export class Exploration {
     return true;
   }
 
-  /** Chance, for example from `node:crypto`, can make any delay look like the cause. */
   async #keepIfRepeatable(failure: ExplainedFailure): Promise<boolean> {
-    let { failing } = failure;
-    for (let count = 0; count < verifications; count++) {
-      // The first replays are like those of the user, with the lines of the original sources. Of the others, only the outcomes count.
-      const isFirst = count === 0;
-      const replayed = this.#classify(await this.#runner.replay(failure.failing.schedule, isFirst));
-      if (!haveSameOutcome(replayed, failure.failing)) return false;
-      if (this.#classify(await this.#runner.replay(failure.passing.schedule, isFirst)).failure !== null) return false;
-      if (!isFirst) continue;
-      failing = replayed;
-      if (failure.story.order === null) continue;
+    const repeater: Repeater = {
+      run: (plan, usesSourceMaps) => this.#run(plan, { usesSourceMaps }),
+      replay: async (schedule, usesSourceMaps) => this.#classify(await this.#runner.replay(schedule, usesSourceMaps)),
+    };
+    const confirmed = await confirmFailure(failure.failing, failure.passing, repeater, () => {
+      if (failure.story.order === null) return;
       this.failure = failure;
       this.#options.onFailure?.(failure);
-    }
-    this.failure = { ...failure, failing: failure.story === unknownOrder ? failing : failure.failing };
+    });
+    if (confirmed === null) return false;
+
+    const { hasDivergedReplay } = confirmed;
+    const failing = failure.story === unknownOrder ? confirmed.repeated : confirmed.failing;
+    this.failure = { ...failure, failing, hasDivergedReplay, isConfirmed: true };
     return true;
   }
 

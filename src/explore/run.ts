@@ -12,6 +12,8 @@ interface Failure {
   readonly error: string;
   /** Equal for runs that fail in the same way. */
   readonly signature: string;
+  /** A checksum of what the signature leaves out, such as `3 mails` or `0 !== 2`. Undefined if that differs from replay to replay. */
+  readonly details?: string | undefined;
 }
 
 export interface Run extends ScheduledRun {
@@ -90,15 +92,28 @@ function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure
   const isTopLevelStuck = run.ended === 13 && run.output.includes('unsettled top-level await');
   const explained = isTopLevelStuck ? `${ending}: a top-level await has never ended` : ending;
   const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? explained);
-  const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
-  return { error: maskStart(text, maxErrorLength), signature: [ending, ...details].join('\n') };
+  const shown = maskStart(text, maxErrorLength);
+  if (run.ended === 'timeLimit') return { error: shown, signature: ending };
+
+  const kinds = [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
+  const message = error ?? test;
+  // Without a message, only the output tells two failures apart. The order of its lines can be a matter of chance.
+  const telling = message === undefined ? lines.map(withoutVolatileWords).sort() : [withoutVolatileWords(message)];
+  return { error: shown, signature: [ending, ...kinds].join('\n'), details: checksumOf(telling.join('\n')) };
+}
+
+/** Keeps counts, but removes the other words with digits, such as ids and ports, and also durations and paths. */
+function withoutVolatileWords(line: string): string {
+  const words = line.replaceAll(/\d (ms|s)\b/g, '0ms').split(' ');
+  const isCount = (word: string): boolean => /^\W*\d{1,3}\W*$/.test(word);
+  return words.map((word) => (/[\d/\\]/.test(word) && !isCount(word) ? '#' : word)).join(' ');
 }
 
 /** Its failure for a schedule, without any message that the program has printed. */
 export function failureToSave({ failure, ended, deadlock }: Run): Failure {
   if (failure === null) return noFailure;
   const error = deadlock === undefined ? (withoutMessage(failure.error) ?? describeEnd(ended)) : savedDeadlock;
-  return { error, signature: checksumOf(failure.signature) };
+  return { error, signature: checksumOf(failure.signature), details: failure.details };
 }
 
 /** A hash of the order of its steps. */
@@ -106,8 +121,15 @@ export function orderOf({ schedule }: ScheduledRun): number {
   return hashText(schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join());
 }
 
+/** Whether both pass, or fail in the same way. Their details may differ, as they do in other orders. */
 export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>): boolean {
   return a.failure?.signature === b.failure?.signature;
+}
+
+/** Whether a run that should repeat `recorded` has its very result. "0 mails" does not repeat "3 mails". */
+export function repeatsResult(repeated: Pick<Run, 'failure'>, recorded: Pick<Run, 'failure'>): boolean {
+  const details = recorded.failure?.details;
+  return haveSameOutcome(repeated, recorded) && (details === undefined || details === repeated.failure!.details);
 }
 
 /** One of the two runs has failed. */

@@ -142,6 +142,7 @@ export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs
 }
 
 function unscheduledLine({ passesUnscheduled, hasDeadlock, servers, hasReset }: DelaysReport & { kind: 'alwaysFails' }): Line {
+  if (passesUnscheduled === null) return { text: t('The time of the search ended before a run without the scheduler.') };
   if (passesUnscheduled) {
     const text = t(
       'It passed in one run without the scheduler, for an unknown reason. One difference is that the clock stands still during computations under the scheduler.',

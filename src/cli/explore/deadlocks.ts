@@ -7,7 +7,9 @@ import { findUnknownHolders } from '../../analysis/hangs/unknownHolders.ts';
 import { findAllAtEnd } from '../../analysis/left/findLeft.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
+import { hasDiverged } from '../../explore/divergence.ts';
 import { orderOf } from '../../explore/run.ts';
+import { TimeLimit } from '../../explore/timeLimit.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
@@ -29,13 +31,15 @@ interface Verdict {
 
 export class Deadlocks {
   readonly #command: ScheduledCommand;
+  readonly #timeLimit: TimeLimit;
   /** By the waiting lines of runs without a deadlock: where the trace shows calls of the user waiting. */
   readonly #harmless = new Map<string, readonly string[]>();
   /** By the waiting lines and the order of a run. */
   readonly #verdicts = new Map<string, Promise<Verdict>>();
 
-  constructor(command: ScheduledCommand) {
+  constructor(command: ScheduledCommand, timeLimit: TimeLimit = new TimeLimit()) {
     this.#command = command;
+    this.#timeLimit = timeLimit;
   }
 
   /** Adds the deadlock to a run that would otherwise pass. */
@@ -97,6 +101,8 @@ export class Deadlocks {
 
   /** If a thread was ended before it had run out of work, the rule asks how long its calls had waited, and skipped time does not count. */
   #needsRealTime(trace: Trace, schedule: Schedule): boolean {
+    // Such a replay has skipped no time.
+    if (schedule.usesRealServer) return false;
     const scheduledMs = Math.max(...schedule.threads.map((thread) => userSteps(thread).at(-1)?.atMs ?? 0));
     const fitsLimit = scheduledMs < (this.#command.limitMs ?? Number.POSITIVE_INFINITY);
     return scheduledMs > 0 && fitsLimit && isCutOff(trace);
@@ -117,9 +123,11 @@ export class Deadlocks {
 
   /** Undefined if the trace does not show this run. If the run seems to have passed, that is a doubt. */
   async #trace(run: ScheduledRun, isPaced: boolean): Promise<Trace | undefined> {
+    if (!this.#timeLimit.allows('deadlock')) return undefined;
     const path = this.#command.newTracePath();
-    const { ended } = await this.#command.replay(run.schedule, { trace: path, isPaced, usesSourceMaps: false });
-    const trace = ended === run.ended ? loadTrace(path) : undefined;
+    const replayed = await this.#command.replay(run.schedule, { trace: path, isPaced, usesSourceMaps: false });
+    const showsRun = replayed.ended === run.ended && !hasDiverged(run, replayed);
+    const trace = showsRun ? loadTrace(path) : undefined;
     removeOwn(path);
     if (trace === undefined && run.ended === 0) this.#command.limits.add(run.waitingLines!.map((line) => ['uncheckedWait', line]));
     return trace;

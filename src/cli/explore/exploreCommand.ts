@@ -3,6 +3,7 @@
 import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
 import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
 import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
+import { TimeLimit } from '../../explore/timeLimit.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
 import { describeObstacle } from '../../model/schedule/keptRunner.ts';
 import { type DelaysReport, defaultAllOrdersMs, type ExplorationVerdict, type SchedulesReport } from '../../model/schedule/report.ts';
@@ -44,11 +45,11 @@ export async function exploreCommand(request: DelaysRequest, installation: Insta
 /** Resolves to null after the first run if the search of all orders takes over. */
 async function exploreDelays(request: DelaysRequest, installation: Installation): Promise<DelaysReport | null> {
   const startMs = performance.now();
-  const session = openSession(request, installation);
+  const timeLimit = new TimeLimit(startClock(request.searchMs ?? Number.POSITIVE_INFINITY));
+  const session = openSession(request, installation, timeLimit);
   const { command, path, saving } = session;
   let restoreFile: (() => void) | undefined;
   const keptRuns = new KeptRuns(command, () => exploration.usualErrors, request.maxRuns);
-  const isTimeUp = startClock(request.searchMs ?? Number.POSITIVE_INFINITY);
   // Another search would repeat the real actions of the first run without consent.
   const hasStayedInCopy = (): boolean => command.limits.all.length + command.servers.all.length === 0;
   const givesWay = (): boolean =>
@@ -56,7 +57,7 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
   const exploration: Exploration = new Exploration(createRunner(session, keptRuns), {
     ...request,
     jobs: () => jobsOf(request, command.servers.all.length > 0),
-    isTimeUp: () => isTimeUp() || givesWay(),
+    isTimeUp: () => timeLimit.isUp() || givesWay(),
     startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     onFailure(found: ExplainedFailure): void {
       if (request.onInterim === undefined) return;
@@ -70,7 +71,12 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
     version: 1,
     ...verdict,
     ...(isFinal && describeOutcomes(exploration, session)),
-    doubts: [...exploration.doubts, ...(verdict.kind === 'noFailure' ? keptRuns.doubts : []), ...command.limits.doubts],
+    doubts: [
+      ...exploration.doubts,
+      ...(verdict.kind === 'noFailure' ? keptRuns.doubts : []),
+      ...timeLimit.doubts,
+      ...command.limits.doubts,
+    ],
     freshProcesses: isFinal && keptRuns.obstacle ? describeObstacle(keptRuns.obstacle) : undefined,
     realFiles: command.limits.realFiles,
     servers: command.servers.all.map((server) => (isFinal ? server : { ...server, runs: undefined })),
@@ -147,7 +153,7 @@ async function withDeadlock(failing: Run, usualErrors: readonly string[], { dead
 
 async function describeWithoutFailure(
   { baseline, hasPassed, unconfirmed, waitingLines }: Pick<Exploration, 'baseline' | 'hasPassed' | 'unconfirmed' | 'waitingLines'>,
-  { deadlocks, request }: Session,
+  { deadlocks, request, timeLimit }: Session,
 ): Promise<ExplorationVerdict> {
   if (hasPassed || !baseline?.failure)
     return {
@@ -156,12 +162,12 @@ async function describeWithoutFailure(
       error: unconfirmed[0]?.failure?.error ?? null,
       leftWaiting: deadlocks.describeLeftWaiting(waitingLines),
     };
-  const passes = await unlessCanceled(deadlocks.passesUnscheduled(baseline), request.signal);
+  const passes = timeLimit.isUp() ? null : await unlessCanceled(deadlocks.passesUnscheduled(baseline), request.signal);
   return {
     kind: 'alwaysFails',
     error: baseline.failure.error,
     output: shownOutput(baseline.output, keptOutput),
-    passesUnscheduled: passes === true,
+    passesUnscheduled: passes,
     hasDeadlock: baseline.deadlock !== undefined,
   };
 }

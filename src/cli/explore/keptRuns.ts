@@ -1,5 +1,6 @@
 // Runs the schedules of a search with delays in a kept test runner or a warm process, as long as their failures are confirmed.
 
+import { hasDiverged } from '../../explore/divergence.ts';
 import type { CommandRun, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { Plan } from '../../model/schedule/contract.ts';
 import type { Obstacle } from '../../model/schedule/keptRunner.ts';
@@ -58,7 +59,11 @@ export class KeptRuns {
     if (run.isWarm || run.obstacle) this.#confirmations.note(run);
     const isTrusted = run.isWarm ? run.ended === 0 : !run.hasKeptRunner;
     if (isTrusted) return run;
-    const confirmed = run.isUnlikeFresh ? null : await this.#confirmations.confirm(run, () => this.#command.replay(run.schedule));
+    const repeat = async (): Promise<ScheduledRun> => {
+      const replayed = await this.#command.replay(run.schedule);
+      return hasDiverged(run, replayed) ? start(false) : replayed;
+    };
+    const confirmed = run.isUnlikeFresh ? null : await this.#confirmations.confirm(run, repeat);
     if (confirmed !== null) return confirmed;
 
     this.#mayKeep = false;

@@ -16,17 +16,24 @@ export function describeReplay(file: ScheduleFile, run: Run, servers: readonly O
   const keptTurns = countKeptTurns(file, run);
   const uncontrolled = listUncontrolled(run, servers, keptTurns);
   const hadPassed = file.failure.signature === noFailure.signature;
-  const isSame = failure !== null && isSavedAs(file.failure.signature, failure.signature);
+  const isSame = isRecordedFailure(file, run);
   if (uncontrolled.length === 0) {
     if (hadPassed && failure === null && divergence === null) return 'The same run, in the same order. It passed.';
     // A process that is ended by another one may get less far.
-    if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
+    if (isSame && !divergence?.found && !run.hasLeftSchedule) return `The same failure, in the same order: ${printable(failure!.error)}`;
   }
   const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
   const commands = keptTurns > 1 ? [describeKeptTurns(keptTurns, run)] : [];
   const lines = [outcome, ...commands, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
+  if (file.usesRealServer)
+    lines.push('The replay is not exact: it has the real date, because the clock of a real server cannot be set back.');
   if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
   return lines.map(printable).join('\n');
+}
+
+function isRecordedFailure({ failure: { signature, details } }: ScheduleFile, { failure }: Run): boolean {
+  if (failure === null || !isSavedAs(signature, failure.signature)) return false;
+  return details === undefined || details === failure.details;
 }
 
 function describeKeptTurns(count: number, { schedule }: Run): string {

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { errorLine, failureToSave, hasReportOfTests, linesOf, type Run, shownOutput } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
+import { TimeLimit } from '../../explore/timeLimit.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
@@ -40,6 +41,7 @@ export interface Session {
   readonly path: string;
   readonly request: ExploreRequest;
   readonly saving: Saving;
+  readonly timeLimit: TimeLimit;
 }
 
 const firstLimitMs = 120_000;
@@ -48,11 +50,15 @@ const maxDefaultJobs = 8;
 export const keptOutput = 8000;
 
 /** Dispose of its command at the end. @throws HostError */
-export function openSession(request: ExploreRequest, { preload, scheduler }: Installation): Session {
+export function openSession(
+  request: ExploreRequest,
+  { preload, scheduler }: Installation,
+  timeLimit: TimeLimit = new TimeLimit(),
+): Session {
   const path = prepareOutputPath('schedule', request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload, scheduler });
   command.limitMs = request.limitMs ?? firstLimitMs;
-  return { command, deadlocks: new Deadlocks(command), path, request, saving: new Saving() };
+  return { command, deadlocks: new Deadlocks(command, timeLimit), path, request, saving: new Saving(), timeLimit };
 }
 
 /** The first run sets the time limit of the others, and shows whether there is anything to check. @throws HostError if there is not */

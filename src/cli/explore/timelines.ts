@@ -1,8 +1,10 @@
 // Records the failing and the passing run of an exploration, with marks at the two events whose order decides.
 
 import { existsSync } from 'node:fs';
+import { hasDiverged } from '../../explore/divergence.ts';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
-import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
+import { classifyRun, type Run, repeatsResult } from '../../explore/run.ts';
+import type { TimeLimit } from '../../explore/timeLimit.ts';
 import { HostError } from '../../host/errors.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
@@ -40,6 +42,7 @@ interface Recorder {
   readonly command: ScheduledCommand;
   readonly usualErrors: readonly string[];
   readonly signal: AbortSignal;
+  readonly timeLimit: TimeLimit;
 }
 
 /** No run may have passed. */
@@ -52,16 +55,16 @@ export async function withTimelines(
   session: Session,
   installation: Installation,
 ): Promise<FoundFailure> {
-  const { command, request, path } = session;
+  const { command, request, path, timeLimit } = session;
   request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
   const record = (story: FailureExplanation): Promise<FoundFailure['timelines']> =>
-    recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation).catch((error: unknown) =>
-      session.saving.note(error),
+    recordTimelines({ command, usualErrors, signal: request.signal, timeLimit }, { ...found, story }, path, installation).catch(
+      (error: unknown) => session.saving.note(error),
     );
   const recorded = await record(found.story);
   const named = needsNamesOfCalls(found) ? nameCalls(found.story, recorded) : undefined;
   // The marks of the timelines have the words of the events.
-  const timelines = named === undefined ? recorded : await record(named.stored);
+  const timelines = named === undefined || timeLimit.isUp() ? recorded : await record(named.stored);
   const story = withSwappedCommands(named?.told ?? found.story, timelines);
   return { ...keepFailure({ ...found, story }, usualErrors, session, named?.stored.sentence), timelines };
 }
@@ -107,14 +110,14 @@ function passingOrderIn(path: string): Promise<PassingOrder | null> {
   });
 }
 
-/** A trace with another outcome would show what did not happen, so it is deleted, as is that of a canceled run. */
+/** A trace with another order or result would show what did not happen, so it is deleted, as is that of a canceled run. */
 async function recordIfSame(
-  { command, usualErrors, signal }: Recorder,
+  { command, usualErrors, signal, timeLimit }: Recorder,
   run: Run,
   order: readonly DecidingEvent[],
   trace: string,
 ): Promise<string | null> {
-  if (signal.aborted) return null;
+  if (signal.aborted || !timeLimit.allows('timelines')) return null;
   const marks = order.flatMap(({ thread, lineage, text }, index) => [
     { thread, lineage: lineage.split('#')[0]!, text: startMarks[index]! },
     { thread, lineage: lineage + beforeStart, text: commandMarks[index]! },
@@ -122,7 +125,8 @@ async function recordIfSame(
   ]);
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
   if (recorded !== null && !existsSync(trace)) throw new HostError('OUTPUT_UNWRITABLE', `${trace}: cannot be written`);
-  if (recorded !== null && haveSameOutcome(classifyRun(withDeadlockOfTrace(recorded, trace), usualErrors), run)) return trace;
+  const hasFollowed = recorded !== null && !hasDiverged(run, recorded);
+  if (hasFollowed && repeatsResult(classifyRun(withDeadlockOfTrace(recorded, trace), usualErrors), run)) return trace;
   removeOwn(trace);
   return null;
 }

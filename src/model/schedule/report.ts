@@ -147,7 +147,8 @@ export type ExplorationVerdict =
       readonly kind: 'alwaysFails';
       readonly error: string;
       readonly output: string;
-      readonly passesUnscheduled: boolean;
+      /** Null if the search has ended before that run. */
+      readonly passesUnscheduled: boolean | null;
       readonly hasDeadlock?: boolean;
     };
 

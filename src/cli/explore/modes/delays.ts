@@ -30,7 +30,7 @@ Other searches (add --help for their options)
 
 Options (must come before the program)
   --runs N       Try at most N schedules. Default: 100, or no limit with --for
-  --for 30s      Start no further schedule after this time
+  --for 30s      Start no further run after this time
   --all-if-small Search as --all does if the first run shows a small program.
                  --runs then does not apply
   --seed S       Start with this seed, to try other schedules. Default: 0
