@@ -74,11 +74,11 @@ export function hasMissed(aim: CommandAim, { schedule }: ScheduledRun): boolean 
   return !commands.some((each) => statementOf(each) === rivalStatement && held.turnsBefore < each.turn && each.turn < held.turn);
 }
 
-/** Unlike the writes of a seed, these may rely on what was read. */
+/** Unlike the writes of a seed, these may rely on what was read. A commit is left out, because its write is the better explanation. */
 function findWritesAfterRead(commands: readonly OrderedCommand[], areInConflict: Conflict): ReadonlySet<OrderedCommand> {
   const followsRead = (write: OrderedCommand, at: number): boolean =>
     commands.slice(Math.max(0, at - max.commandsSinceRead), at).some((read) => read.onlyReads && areInConflict(read, write));
-  return new Set(commands.filter(followsRead));
+  return new Set(commands.filter((command, at) => !command.onlyCommits && followsRead(command, at)));
 }
 
 function aimAt(held: OrderedCommand, rival: OrderedCommand, count: number): Hold | undefined {

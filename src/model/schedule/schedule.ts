@@ -86,9 +86,10 @@ export interface Turn {
 export interface CommandFacts {
   /** Such as `UPDATE stock`. */
   readonly name: string;
-  /** A Redis server counts as one table. */
+  /** A Redis server counts as one table. A commit has those that its transaction has written. */
   readonly tables: readonly string[];
   readonly onlyReads: boolean;
+  readonly onlyCommits: boolean;
   /** The operation of its connection. */
   readonly socket: string;
   /** Whether callers usually share its connection, instead of borrowing one from a pool. */

@@ -1,6 +1,7 @@
 // Holds each command of a connection to a database until its turn, and sends it in a step.
 
 import { beforeStart } from '../../model/schedule/schedule.ts';
+import type { Statement } from '../../tracer/features/services/decoder.ts';
 import type { Protocol } from '../../tracer/features/services/protocols.ts';
 import type { Decision } from '../loop/decision.ts';
 import type { LoopParts } from '../loop/phases.ts';
@@ -61,6 +62,8 @@ class ScheduledCommands implements Holder {
   readonly #operation: Operation;
   readonly #isRedis: boolean;
   #followsAnswers = true;
+  /** The tables that the open transaction has written. */
+  readonly #uncommitted = new Set<string>();
   /** The turns that have not ended, each with the number of answers that ends it. */
   readonly #open = new Map<number, number>();
 
@@ -86,8 +89,9 @@ class ScheduledCommands implements Holder {
     const names = [...new Set(statements.map(({ name }) => name))];
     const command = {
       name: [...names.slice(0, maxNames), ...(names.length > maxNames ? ['…'] : [])].join(', '),
-      tables: this.#isRedis ? [this.#socket.server!] : names.flatMap(tablesOf),
+      tables: this.#isRedis ? [this.#socket.server!] : [...new Set(statements.flatMap((statement) => this.#takeTables(statement)))],
       onlyReads: statements.every(({ role }) => role === 'read'),
+      onlyCommits: statements.every(({ role }) => role === 'commit'),
       socket: this.#socket.id,
       isShared: this.#isRedis,
       turnsBefore,
@@ -109,6 +113,14 @@ class ScheduledCommands implements Holder {
         send();
       },
     });
+  }
+
+  /** Other connections see the writes of a transaction only after its commit. Call it for each statement in turn. */
+  #takeTables({ name, role }: Statement): readonly string[] {
+    const tables = role === 'commit' ? [...this.#uncommitted] : tablesOf(name);
+    if (role === 'begin' || role === 'commit') this.#uncommitted.clear();
+    if (role === 'write') for (const table of tables) this.#uncommitted.add(table);
+    return tables;
   }
 
   answered(count: number): void {

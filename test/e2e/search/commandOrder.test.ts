@@ -89,7 +89,7 @@ const onOneConnection = `let answers = '';
 it('on a connection that callers share, a command is overtaken because the answer before it is late', () =>
   withProgram(onOneConnection, async (command) => {
     const run = async (plan) => classifyRun(await command.run(plan, false), []);
-    const aimed = aimCommands(await run(undelayed)).find(({ names }) => names.join() === 'SET,GET');
+    const aimed = aimCommands(await run(undelayed)).find(({ statements }) => / SET,.* GET$/.test(statements.join()));
     const aim = { ...aimed, delay: { ...aimed.delay, ms: 2000 } };
     const { story } = await findDecidingCommands(aim, await run(planOfAim(0, aim)), run);
     expect(translateText(story.sentence)).toBe('It fails when GET reaches the server before SET.');

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findRowConflicts } from '../../../src/cli/explore/findRowConflicts.ts';
+import { aimCommands } from '../../../src/explore/commands/aimCommands.ts';
 import { keyOf, orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
 import { readFailure } from '../../../src/host/explore/savedFailure.ts';
 import { replayRun } from '../../../src/host/traces/loadTrace.ts';
@@ -106,6 +107,15 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
       const mayShareRow = await findRowConflicts(command, run);
       const [unknown, read, ofOtherRow, ofSameRow] = orderedCommands(run.schedule).map(keyOf);
       expect([unknown, ofOtherRow, ofSameRow].map((key) => mayShareRow(read, key))).toEqual([true, false, true]);
+    });
+  });
+
+  it('holds a commit until a read of what its transaction has written overtakes it', () => {
+    const cwd = createProject(`for (const text of ['BEGIN', 'DELETE FROM stock WHERE count = 1']) await clients[0].query(text);
+      await Promise.all([clients[0].query('COMMIT'), sleep(50).then(() => clients[1].query('SELECT count FROM stock'))]);`);
+    return withScheduledCommand({ command: [process.execPath, 'app.mjs'], cwd }, async (command) => {
+      const aims = aimCommands(await command.run({ seed: 0, delays: {} }, false));
+      expect(aims.map(({ statements }) => statements.join())).toContainEqual(expect.stringMatching(/COMMIT,.* SELECT stock$/));
     });
   });
 
