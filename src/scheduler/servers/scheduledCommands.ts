@@ -1,6 +1,7 @@
 // Holds each command of a connection to a database until its turn, and sends it in a step.
 
 import { beforeStart } from '../../model/schedule/schedule.ts';
+import type { Statement } from '../../tracer/features/services/decoder.ts';
 import type { Protocol } from '../../tracer/features/services/protocols.ts';
 import type { Decision } from '../loop/decision.ts';
 import type { LoopParts } from '../loop/phases.ts';
@@ -8,6 +9,7 @@ import type { Operation } from '../operations.ts';
 import type { Sites } from '../sites.ts';
 import type { Resources } from '../sources/resources.ts';
 import type { ThreadLog } from '../threadLog.ts';
+import { AnswerEnds } from './answerEnds.ts';
 import type { CommandOrder } from './commandOrder.ts';
 import type { CommandWrite, Holder } from './heldConnection.ts';
 import type { HeldWrites } from './heldWrites.ts';
@@ -34,7 +36,9 @@ export function scheduleCommands(writes: HeldWrites, resources: Resources, parts
     },
     open(handle, protocol, onRead) {
       const socket = resources.get(handle)!.operation!;
-      socket.onBytes = (bytes) => onRead(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+      const answers = new AnswerEnds();
+      socket.answers = answers;
+      socket.onBytes = (bytes) => answers.read(bytes, onRead);
       return new ScheduledCommands(parts, socket, protocol);
     },
   });
@@ -58,6 +62,8 @@ class ScheduledCommands implements Holder {
   readonly #operation: Operation;
   readonly #isRedis: boolean;
   #followsAnswers = true;
+  /** The tables that the open transaction has written. */
+  readonly #uncommitted = new Set<string>();
   /** The turns that have not ended, each with the number of answers that ends it. */
   readonly #open = new Map<number, number>();
 
@@ -78,16 +84,17 @@ class ScheduledCommands implements Holder {
     const index = operation.stepCount + operation.held.length;
     const id = `${operation.id}#${index}`;
     const turnsBefore = turns.last;
+    const writtenIn = steps.running?.id;
     const ticket = order.ticketFor(id);
     const names = [...new Set(statements.map(({ name }) => name))];
     const command = {
       name: [...names.slice(0, maxNames), ...(names.length > maxNames ? ['…'] : [])].join(', '),
-      tables: this.#isRedis ? [this.#socket.server!] : names.flatMap(tablesOf),
+      tables: this.#isRedis ? [this.#socket.server!] : [...new Set(statements.flatMap((statement) => this.#takeTables(statement)))],
       onlyReads: statements.every(({ role }) => role === 'read'),
+      onlyCommits: statements.every(({ role }) => role === 'commit'),
       socket: this.#socket.id,
       isShared: this.#isRedis,
       turnsBefore,
-      writtenIn: steps.running?.id,
     };
     steps.mark(`${operation.lineage}#${index}${beforeStart}`);
     operations.hold(operation, {
@@ -95,7 +102,7 @@ class ScheduledCommands implements Holder {
       isBlocked: ticket.isBlocked,
       run: () => {
         const number = ticket.take();
-        log.write(['command', id, { number, unanswered: turns.openBefore(number) }, command]);
+        log.write(['command', id, { number, unanswered: turns.openBefore(number), writtenIn }, command]);
         send();
         const awaitsAnswer = this.#followsAnswers && statements.every(({ role }) => role !== 'blocking');
         if (awaitsAnswer) this.#open.set(number, lastAnswer);
@@ -108,7 +115,16 @@ class ScheduledCommands implements Holder {
     });
   }
 
+  /** Other connections see the writes of a transaction only after its commit. Call it for each statement in turn. */
+  #takeTables({ name, role }: Statement): readonly string[] {
+    const tables = role === 'commit' ? [...this.#uncommitted] : tablesOf(name);
+    if (role === 'begin' || role === 'commit') this.#uncommitted.clear();
+    if (role === 'write') for (const table of tables) this.#uncommitted.add(table);
+    return tables;
+  }
+
   answered(count: number): void {
+    this.#socket.answers!.noteAnswers(count);
     this.#followsAnswers = Number.isFinite(count);
     for (const [turn, lastAnswer] of this.#open) {
       if (lastAnswer > count) return;
