@@ -17,7 +17,7 @@ export type FileName = readonly string[] | undefined;
 
 /** The native functions that use only the file of their first argument, and the entries in it. */
 const callsOfOneFile =
-  /^(?:open(?:FileHandle)?|close|access|existsSync|[fl]?stat|readdir|mkdir|rmdir|unlink|read(?:Buffers|FileUtf8)?|write(?:Buffers?|String|FileUtf8)|ftruncate|f(?:data)?sync|(?:Read|Write)FileJob)$/;
+  /^(?:open(?:FileHandle)?|close|access|existsSync|[fl]?stat|readdir|mkdir|rmdir|unlink|read(?:Buffers|FileUtf8)?|write(?:Buffers?|String|FileUtf8)|ftruncate|f(?:data)?sync)$/;
 /** A folder that has an entry for each changed file. */
 const changedFiles = 'changed';
 

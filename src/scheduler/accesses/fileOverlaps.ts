@@ -33,14 +33,6 @@ export class FileOverlaps {
     this.#readMeanwhile.delete(operation);
   }
 
-  /** Newer versions of Node.js empty and write a file in one job. Returns whether another operation could use the file in between. */
-  isDuringWholeWrite(operation: Operation): boolean {
-    if (!this.#operations.ready().some(writesWholeFile)) return false;
-    const { name = '', file } = operation.fileCall ?? {};
-    const others = this.#listUnderWay(this.#files.nameOf(name, file)).filter((each) => each !== operation);
-    return others.length > 0 && [operation, ...others].some(writesWholeFile);
-  }
-
   noteCall(line: string, file: FileName): void {
     if (!this.isPoolActing) for (const operation of this.#listUnderWay(file)) this.#readMeanwhile.set(operation, line);
   }
@@ -59,8 +51,4 @@ export class FileOverlaps {
     const effects = this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
     return effects.filter(({ fileCall }) => mayBeRelated(file, fileCall && this.#files.nameOf(fileCall.name, fileCall.file)));
   }
-}
-
-function writesWholeFile({ fileCall }: Operation): boolean {
-  return fileCall?.name === 'WriteFileJob';
 }

@@ -11,6 +11,7 @@ import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
 import type { Operation } from '../operations.ts';
 import type { Resource, Resources } from './resources.ts';
+import type { WholeFileJob, WholeFiles } from './wholeFiles.ts';
 
 // Captured at startup, because the program may replace them.
 const NativePromise = Promise;
@@ -23,9 +24,12 @@ export class ThreadPool {
   readonly #internals: Internals;
   readonly #parts: LoopParts;
   readonly #resources: Resources;
+  readonly #wholeFiles: WholeFiles | undefined;
   readonly #wrapped = new WeakSet<object>();
 
-  constructor(internals: Internals, parts: LoopParts, resources: Resources) {
+  /** @param wholeFiles - only for `explore --all` and its replays */
+  constructor(internals: Internals, parts: LoopParts, resources: Resources, wholeFiles?: WholeFiles) {
+    this.#wholeFiles = wholeFiles;
     this.#internals = internals;
     this.#parts = parts;
     this.#resources = resources;
@@ -141,9 +145,11 @@ export class ThreadPool {
     intercept(owner, name, (run, job, args) => {
       const start = (): unknown => Reflect.apply(run, job, args);
       const known = this.#resources.get(job);
-      return known?.type === 'FSREQCALLBACK'
-        ? this.#holdEffect(known.operation, job.constructor.name, start, findFileOfJob(job)?.path)
-        : this.#startWork(job, start());
+      if (known?.type !== 'FSREQCALLBACK') return this.#startWork(job, start());
+      const path = findFileOfJob(job)?.path;
+      const open = this.#wholeFiles?.split(known.operation, job as WholeFileJob, start);
+      if (open !== undefined) return this.#holdEffect(known.operation, 'open', open, path);
+      return this.#holdEffect(known.operation, job.constructor.name, start, path);
     });
   }
 }

@@ -16,6 +16,10 @@ export interface JobFile {
   readonly path: unknown;
   /** As for `open`. */
   readonly flags: number;
+  /** These three belong to a write, and are as `writeFile` takes them. */
+  readonly data?: string | NodeJS.ArrayBufferView | undefined;
+  readonly encoding?: BufferEncoding | undefined;
+  readonly mode?: number | string | undefined;
 }
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_SYNC = 0, O_TRUNC, O_WRONLY } = constants;
@@ -51,7 +55,9 @@ export function fileOfJob(job: object): JobFile {
 function followConstructor(binding: object, name: string, pathAt: number): void {
   interceptNew(binding, name, (Job, args) => {
     const job = new Job(...args);
-    defineProperty(job, fileKey, { value: { path: args[pathAt], flags: typeof args[1] === 'number' ? args[1] : 0 } });
+    const flags = typeof args[1] === 'number' ? args[1] : 0;
+    const written = name === 'WriteFileJob' ? { mode: args[2], data: args[3] } : undefined;
+    defineProperty(job, fileKey, { value: { path: args[pathAt], flags, ...written } });
     return job;
   });
 }
@@ -60,12 +66,20 @@ function followCalls(part: Part, name: string, optionsAt: number, defaultFlag: s
   observe(part, process.getBuiltinModule('node:fs'), name, {
     raisesLimit: true,
     before(_self, args) {
-      callInProgress = { path: pathOf(args[0]), flags: flagsOf(dataProperty(args[optionsAt], 'flag') || defaultFlag) };
+      const options = args[optionsAt];
+      const flags = flagsOf(dataProperty(options, 'flag') || defaultFlag);
+      const written = name === 'writeFile' ? describeWrite(args[1], options) : undefined;
+      callInProgress = { path: pathOf(args[0]), flags, ...written };
     },
     after() {
       callInProgress = undefined;
     },
   });
+}
+
+function describeWrite(data: unknown, options: unknown): Partial<JobFile> {
+  const encoding = typeof options === 'string' ? options : dataProperty(options, 'encoding');
+  return { data, encoding: encoding || undefined, mode: dataProperty(options, 'mode') } as Partial<JobFile>;
 }
 
 function pathOf(file: unknown): unknown {
