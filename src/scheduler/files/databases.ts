@@ -6,26 +6,29 @@ import { intercept, interceptNew } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 
 interface DatabaseListener {
-  /** This listener is not called for the databases that it creates with `Database`. */
-  readonly onOpen?: (database: DatabaseSync, Database: typeof DatabaseSync) => void;
+  /** This listener is not called for the databases that it creates with `Database`. `path` is as the program has given it. */
+  readonly onOpen?: (database: DatabaseSync, Database: typeof DatabaseSync, path: unknown) => void;
   /** Gets each file that SQLite opens for writing. */
   readonly onWritable?: (path: string) => void;
 }
 
-export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: DatabaseListener): void {
-  if (process.versions.sqlite === undefined) return;
+/** Returns the prototype of all databases, unless this Node.js has no SQLite. */
+export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: DatabaseListener): DatabaseSync | undefined {
+  if (process.versions.sqlite === undefined) return undefined;
   const sqlite = binding('sqlite');
   // Node.js 26.11 renamed the class.
   const className = 'Database' in sqlite ? 'Database' : 'DatabaseSync';
   const Database = sqlite[className] as typeof DatabaseSync;
   const readOnly = new WeakSet<object>();
+  const givenPaths = new WeakMap<object, unknown>();
   const noteOpen = (database: DatabaseSync): void => {
     const path = database.location();
     if (path && !readOnly.has(database)) onWritable?.(path);
-    onOpen?.(database, Database);
+    onOpen?.(database, Database, givenPaths.get(database));
   };
   interceptNew(sqlite, className, (target, args, newTarget) => {
     const database = Reflect.construct(target, args, newTarget) as DatabaseSync;
+    givenPaths.set(database, args[0]);
     if ((args[1] as Methods | undefined)?.readOnly === true) readOnly.add(database);
     if (database.isOpen) noteOpen(database);
     return database;
@@ -39,6 +42,7 @@ export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: D
     onWritable?.(args[1] instanceof URL ? fileURLToPath(args[1]) : String(args[1]));
     return result;
   });
+  return Database.prototype;
 }
 
 /** Gets the file of `localStorage` when the program first asks for it. An assignment to one of its properties can't be observed. */

@@ -26,12 +26,12 @@ export function replaceSqliteDates(internals: Internals, now: () => number): voi
     return statement.get(...args)!.result!;
   };
   const onOpen = (database: DatabaseSync, Database: typeof DatabaseSync): void => {
-    if (calculator === undefined) keepSchemasTrusted(Database.prototype);
     calculator ??= new Database(':memory:');
     for (const name of Object.keys(timesAt) as DateFunction[]) database.function(name, options, (...args) => calculate(name, args));
     for (const [keyword, name] of Object.entries(keywords)) database.function(keyword, options, () => calculate(name, []));
   };
-  watchDatabases(internals, { onOpen });
+  const prototype = watchDatabases(internals, { onOpen });
+  if (prototype !== undefined) keepSchemasTrusted(prototype);
 }
 
 /** A time means the present if it is `now`, if it is missing, or if the modifier `subsec` stands in its place. */

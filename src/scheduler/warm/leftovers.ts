@@ -16,8 +16,8 @@ type Listener = (...args: unknown[]) => void;
 
 /** The state of these modules shows in their fields, apart from what {@link watchHiddenState} watches. Any other one is an obstacle. */
 const resettableModules: ReadonlySet<string> = new Set(
-  `assert assert/strict buffer console crypto events fs fs/promises module os path path/posix path/win32 perf_hooks process querystring stream
-  stream/promises string_decoder timers timers/promises url util util/types`.split(/\s+/),
+  `assert assert/strict buffer console crypto events fs fs/promises module os path path/posix path/win32 perf_hooks process querystring sqlite
+  stream stream/promises string_decoder timers timers/promises url util util/types`.split(/\s+/),
 );
 /** The types of async resources of which nothing remains when they have completed. Signals end with their listeners. */
 const passingResources = /^(?:Microtask|FSREQ\w+|FILEHANDLE\w*|DIRHANDLE|SIGNALWRAP|[A-Z\d]+REQUEST)$/;
