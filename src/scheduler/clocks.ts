@@ -75,7 +75,7 @@ export class Clocks {
     interceptNew(globals, 'Date', (target, args, newTarget) =>
       Reflect.construct(target, args.length > 0 ? args : [this.readDate()], newTarget),
     );
-    intercept(globals, 'Date', () => new RealDate(this.#now()).toString());
+    intercept(globals, 'Date', () => new RealDate(this.readDate()).toString());
   }
 
   #replaceMonotonicClocks(): void {

@@ -147,10 +147,16 @@ export class Sites {
     return api === undefined && call === userCode ? this.#locate(userCode) : null;
   }
 
-  /** Whether the map of Yarn's Plug'n'Play has made the running call for itself. */
-  isCalledByResolver(): boolean {
-    const { call } = this.#findCaller();
-    return call !== undefined && basename(this.#scriptOf(call)!.path) === '.pnp.cjs';
+  /**
+   * For whom the running call reads a clock. `user`: code of the user is on the stack. `tool`: a test runner, the loader of modules or the
+   * map of Yarn's Plug'n'Play has made the call for itself.
+   */
+  findReader(): 'user' | 'package' | 'tool' | 'node' {
+    const { call, userCode, isBackground } = this.#findCaller();
+    if (isBackground) return 'tool';
+    if (call === undefined) return 'node';
+    if (basename(this.#scriptOf(call)!.path) === '.pnp.cjs') return 'tool';
+    return userCode === undefined ? 'package' : 'user';
   }
 
   /** Whether no package is between the user's code and the running call of Node.js. `running`: as for {@link current}. */

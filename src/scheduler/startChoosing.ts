@@ -2,6 +2,7 @@
 
 import type { ChoicePlan } from '../model/schedule/choices.ts';
 import { intercept } from '../tracer/base/patch.ts';
+import { watchMemoryDatabases } from './accesses/memoryDatabases.ts';
 import type { Clocks } from './clocks.ts';
 import type { Internals } from './internals.ts';
 import { type ChoosingParts, ChosenOrder } from './loop/chooseOrder.ts';
@@ -61,6 +62,11 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
     return Reflect.apply(exit, self, args);
   });
   accesses.start();
+  watchMemoryDatabases(surroundings.internals, {
+    onUnordered,
+    onChance: () => logLimit('chance', accesses.line),
+    onParts: (parts) => accesses.addDatabaseParts(parts),
+  });
   let order = new ChosenOrder({ ...surroundings, onUnordered, ofLoader }, firstPlan);
 
   return {
@@ -78,10 +84,8 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
   };
 }
 
-function watchClocks({ accesses, clocks, sites, logLimit }: Surroundings): void {
-  const noteReading = (): void => {
-    if (sites.hasUserCodeOnStack() && !sites.isCalledByResolver()) logLimit('clock', accesses.line);
-  };
+function watchClocks({ accesses, clocks }: Surroundings): void {
+  const noteReading = (): void => accesses.noteReading();
   const { readDate } = clocks;
   clocks.readDate = () => {
     noteReading();

@@ -32,13 +32,18 @@ export type Consumer =
 interface ConsumerFacts {
   /** Absent for a spot that is no expression, such as a statement or a parameter. */
   readonly consumer?: Consumer;
-  /** The spot that gets this number after nothing but arithmetic, such as an argument or a new variable. */
-  readonly numberSpot?: number;
+  /** The spot that gets this value after nothing but arithmetic and templates, such as an argument, a variable or a field. */
+  readonly derivedSpot?: number;
+  /** Of `enter`: the keys of the fields that the function reads without a spot, as in `find().name.trim()`. */
+  readonly unseenKeys?: readonly string[];
   /** Of `enter`: the first line at which the function uses a variable that has no spot. */
   readonly gapLine?: number;
   /** Of `enter`: it starts the value of a field, or the default of the parameter at `position`. These run before the body of a call. */
   readonly isInitializer?: boolean;
 }
+
+/** Stands for a key that is computed, or that a nested pattern takes. */
+export const anyKey = '…';
 
 export type ConsumedSpot = PlannedSpot & ConsumerFacts;
 

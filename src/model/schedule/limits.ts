@@ -24,8 +24,8 @@ import { maxCountedPasses } from './choices.ts';
  * - `lastMatch`: with `--all`, this line has read `RegExp.$1` or the like, which the scheduler's own code changes.
  * - `countingLoop`: with `--all`, the loop at this line polls and counts, and had to let other callbacks go first.
  * - `endingLoop`: with `--all`, the loop at this line was made to wait as one that polls, but it has moved on by itself.
- * - `wholeWrite`: with `--all`, the operation of this line and another one were pending on one file, and one is a job that writes it whole.
- * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
+ * - `chance`: with `--all`, this line has used a random number for more than a sleep.
+ * - `clock`: with `--all`, this line has read a clock, whose value may decide more than a sleep or a printed text.
  */
 export type LimitKind =
   | 'realFile'
@@ -50,7 +50,6 @@ export type LimitKind =
   | 'lastMatch'
   | 'countingLoop'
   | 'endingLoop'
-  | 'wholeWrite'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
@@ -166,7 +165,8 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   chance: (names) =>
     translatableText('The program uses random numbers for more than the length of a sleep, and other numbers were not tried: {0}.', names),
-  clock: (names) => translatableText('The program or a function that it calls reads a clock, and other times were not tried: {0}.', names),
+  clock: (names) =>
+    translatableText('The program reads a clock whose value may decide what it does, and other times were not tried: {0}.', names),
   lastMatch: (names) =>
     translatableText(
       'The program reads RegExp.$1 or a similar property, which the search itself changes: {0}. Use the result of the match instead.',
@@ -180,11 +180,6 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   endingLoop: (names) =>
     translatableText('A loop seemed to poll, but then it moved on by itself, so not all orders of its passes were tried: {0}.', names),
-  wholeWrite: (names) =>
-    translatableText(
-      'This version of Node.js empties and writes a file in one operation. Another operation could use the file in between, which was not tried: {0}.',
-      names,
-    ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

@@ -4,28 +4,17 @@
 //     await sleep(ms);                               so is the parameter of `sleep`, which ends as the duration of a timer
 //     console.log(ms);                               any other use makes the program depend on chance
 
-import { types } from 'node:util';
-import type { ConsumedSpot } from '../../model/facts/consumers.ts';
-import type { Call, Frame, Scope } from './frames.ts';
+import { DerivedValues, listDurations, type ValueRow } from './derivedValues.ts';
+import type { Call } from './frames.ts';
 
-export interface RandomRow {
-  readonly spot: ConsumedSpot;
-  /** The first spot of its function. */
-  readonly start: ConsumedSpot;
-  readonly frame: Frame;
-  readonly value: unknown;
-  /** The variable that the spot reads or sets. */
-  readonly variable: { readonly scope: Scope; readonly key: string } | undefined;
-}
+const origin = 'Math.random';
 
 export class Chance {
   readonly #onDependence: () => void;
   readonly #ofMath: ReadonlySet<unknown> = new Set(Reflect.ownKeys(Math).map((key) => Reflect.get(Math, key)));
   readonly #random: unknown = Math.random;
-  /** `eval` can read any variable. */
-  readonly #eval: unknown = Reflect.get(globalThis, 'eval');
-  /** Maps each function that starts a timer to the position of the duration among its arguments. */
-  readonly #durations: ReadonlyMap<unknown, number>;
+  readonly #durations = listDurations();
+  readonly #derived = new DerivedValues();
   /** Whether a spot has announced the next call of `Math.random`. */
   #isExpected = false;
   #hasDrawn = false;
@@ -33,21 +22,13 @@ export class Chance {
 
   constructor(onDependence: () => void) {
     this.#onDependence = onDependence;
-    const promises = process.getBuiltinModule('timers/promises');
-    this.#durations = new Map<unknown, number>([
-      [setTimeout, 2],
-      [setInterval, 2],
-      [process.getBuiltinModule('timers').setTimeout, 2],
-      [promises.setTimeout, 1],
-    ]);
   }
 
   /** Call this when the callee is known. */
   noteCall({ callee, facts, caller }: Call): void {
-    if (callee === this.#eval) this.noteGap();
     if (callee !== this.#random || facts.result === undefined) return;
     this.#isExpected = true;
-    caller.randomSpots.add(facts.result);
+    this.#derived.passToSpot(caller, facts.result, origin);
   }
 
   /** Call this for each call of `Math.random`. */
@@ -64,54 +45,29 @@ export class Chance {
   }
 
   /** Returns whether the value is a random number. */
-  noteValue(row: RandomRow): boolean {
+  noteValue(row: ValueRow): boolean {
     if (!this.#hasDrawn) return false;
-    if (mayReadRandomParameter(row)) this.#onDependence();
-    if (!isRandom(row)) return false;
+    if (this.#derived.findUnseenParameter(row) !== undefined) this.#onDependence();
+    if (this.#derived.takeOrigin(row) === undefined) return false;
     if (!this.#passOn(row)) this.#onDependence();
     return true;
   }
 
   /** Returns false if the number goes where it is not followed. */
-  #passOn({ spot, start, frame, value, variable }: RandomRow): boolean {
+  #passOn(row: ValueRow): boolean {
+    const { spot, frame, value, variable } = row;
     if (typeof value !== 'number') return false;
-    if (spot.role === 'declaration' || spot.role === 'parameter') {
-      variable?.scope.randomKeys.add(variable.key);
-      // Other files can import a variable of a module.
-      return variable !== undefined && !variable.scope.isModule;
-    }
-    if (spot.numberSpot !== undefined) return markSpot(frame, spot.numberSpot);
+    // Other files can import a variable of a module.
+    if (spot.role === 'declaration' || spot.role === 'parameter')
+      return this.#derived.passToVariable(row, origin) && !variable!.scope.isModule;
+    if (spot.derivedSpot !== undefined) return this.#derived.passToSpot(frame, spot.derivedSpot, origin);
     if (spot.consumer?.kind === 'argument') return this.#passToCall(frame.callOf(spot.consumer.call), spot.consumer.position);
-    const { startedBy } = frame;
-    if (spot.use !== 'returned' || startedBy === undefined) return false;
-    return start.isInitializer ? this.#passToCall(startedBy, start.position!) : markSpot(startedBy.caller, startedBy.facts.result);
+    return this.#derived.passToCaller(row, origin);
   }
 
   #passToCall(call: Call, position: number): boolean {
-    if (this.#ofMath.has(call.callee)) return markSpot(call.caller, call.facts.result);
+    if (this.#ofMath.has(call.callee)) return this.#derived.passToSpot(call.caller, call.facts.result, origin);
     if (!call.isProbed) return this.#durations.get(call.callee) === position;
-    call.randomPositions.add(position);
-    // A generator shows its parameters only at its first `next`, when its call is no longer known.
-    return position > 0 && !types.isGeneratorFunction(call.callee);
+    return this.#derived.passToParameter(call, position, origin);
   }
-}
-
-/** A default can read the parameters before it, which no spot has shown yet. */
-function mayReadRandomParameter({ spot, start, frame, variable }: RandomRow): boolean {
-  const readsParameter = start.isInitializer === true && spot.role === 'variable' && variable?.scope.frame === frame;
-  return readsParameter && Boolean(frame.startedBy?.randomPositions.size);
-}
-
-function isRandom({ spot, frame, value, variable }: RandomRow): boolean {
-  if (frame.randomSpots.delete(spot.index)) return true;
-  if (spot.role === 'variable') return variable?.scope.randomKeys.has(variable.key) === true;
-  const positions = frame.startedBy?.randomPositions;
-  if (spot.role !== 'parameter' || positions === undefined) return false;
-  // A rest parameter has the arguments from its position on.
-  return positions.has(spot.position!) || (Array.isArray(value) && [...positions].some((each) => each > spot.position!));
-}
-
-function markSpot(frame: Frame, spot: number | undefined): boolean {
-  if (spot !== undefined) frame.randomSpots.add(spot);
-  return spot !== undefined;
 }

@@ -4,7 +4,7 @@ import { type Footprint, type Location, type Uses, wholeOwner } from '../../mode
 import { hashText } from '../../model/schedule/random.ts';
 
 /** The parts of the world that steps share. `resolvers` stands for all functions that settle a promise that is not known. */
-export type WorldPart = 'output' | 'files' | 'folders' | 'timers' | 'resolvers' | `descriptor ${number}` | `waking ${string}`;
+export type WorldPart = 'output' | 'files' | 'folders' | 'timers' | 'resolvers' | 'databases' | `descriptor ${number}` | `waking ${string}`;
 
 /** A write that may have changed the value. `bornAt` is the step that created its owner, or 0. */
 export interface Change {

@@ -12,16 +12,12 @@ export interface Call {
   isProbed: boolean;
   /** The values that are handed over to the callee, unless it has probes. */
   readonly handed: unknown[];
-  /** The positions of the arguments that are random numbers. */
-  readonly randomPositions: Set<number>;
 }
 
 /** The variables of one call, or of one pass through a loop. */
 export interface Scope {
   readonly frame: Frame;
   readonly isModule: boolean;
-  /** The keys of the variables that hold a random number. */
-  readonly randomKeys: Set<string>;
   /** The last value that was seen for each variable. */
   readonly values: Map<string, unknown>;
 }
@@ -37,8 +33,6 @@ export class Frame {
   readonly iterated: Set<unknown> = new Set();
   /** The computed fields whose object is known and whose key is still being evaluated, indexed by the spot of the key. */
   readonly openFields: Map<number, { readonly holder: object; readonly isWrite: boolean }> = new Map();
-  /** The spots whose next value comes from a random number. */
-  readonly randomSpots: Set<number> = new Set();
   /** The call that started the function directly, without opaque code in between. */
   readonly startedBy: Call | undefined;
   /** The values that opaque code was using when it called the function. */
@@ -64,14 +58,7 @@ export class Frame {
   }
 
   callOf(facts: CallFacts): Call {
-    const call = this.#calls.get(facts.id) ?? {
-      facts,
-      caller: this,
-      callee: undefined,
-      isProbed: false,
-      handed: [],
-      randomPositions: new Set(),
-    };
+    const call = this.#calls.get(facts.id) ?? { facts, caller: this, callee: undefined, isProbed: false, handed: [] };
     this.#calls.set(facts.id, call);
     return call;
   }

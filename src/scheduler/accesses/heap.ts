@@ -60,7 +60,7 @@ export class Heap {
   /** Returns the value of the field, or undefined if that is not certain. The holder is handed over if its code has no probes. */
   read(holder: object, key: PropertyKey): unknown {
     for (let at: object | null = holder; at !== null; at = Object.getPrototypeOf(at)) {
-      if (isExotic(at)) break;
+      if (this.#isExotic(at)) break;
       this.#footprints.access(at, key, false);
       const property = Reflect.getOwnPropertyDescriptor(at, key);
       if (property === undefined) continue;
@@ -69,14 +69,14 @@ export class Heap {
       if (accessors.some((each) => kindOfFunction(each) !== 'probed')) this.#handOverWith(holder, accessors);
       return undefined;
     }
-    if (isExotic(holder) || inheritsFromProxy(holder)) this.handOver(holder);
+    if (this.#isExotic(holder) || inheritsFromProxy(holder)) this.handOver(holder);
     return undefined;
   }
 
   /** Call this before the write. A new key writes the whole object, because it changes the order of the keys or the length of an array. */
   write(holder: object, key: PropertyKey): void {
     this.read(holder, key);
-    if (isExotic(holder)) return;
+    if (this.#isExotic(holder)) return;
     // Other built-ins read such a field without a probe, as `new Error` reads `Error.stackTraceLimit`.
     if (this.#platform.has(holder)) this.#footprints.accessAll();
     const changesShape = key === 'length' || !Object.hasOwn(holder, key);
@@ -113,6 +113,14 @@ export class Heap {
     this.#parts = 0;
   }
 
+  /**
+   * Whether the fields of an object run code, or are the bytes of a buffer that other views can share. A patched class, such as `Date`, is a
+   * proxy that leaves its fields alone.
+   */
+  #isExotic(object: object): boolean {
+    return (types.isProxy(object) && !this.#platform.has(object)) || ArrayBuffer.isView(object);
+  }
+
   #handOverWith(holder: object, accessors: readonly object[]): void {
     // The stack of an error is such a field.
     if (!types.isNativeError(holder)) for (const each of accessors) this.handOver(each);
@@ -125,6 +133,7 @@ export class Heap {
     const effect = this.#platform.get(object);
     if (effect !== undefined) return this.#noteEffect(effect);
     if (types.isProxy(object)) return this.#giveUp();
+    if (this.#platform.get(Object.getPrototypeOf(object)) === 'usesDatabase') return this.#noteEffect('usesDatabase');
     if (types.isModuleNamespaceObject(object)) return this.#giveUp();
     if (this.#contents.has(object) || types.isPromise(object) || types.isGeneratorObject(object)) {
       this.#footprints.access(object, undefined, true);
@@ -156,6 +165,7 @@ export class Heap {
   #noteEffect(effect: Effect): readonly unknown[] {
     if (effect === 'prints') this.#footprints.accessWorld('output', true);
     if (effect === 'clearsTimer') this.#footprints.accessWorld('timers', true);
+    if (effect === 'usesDatabase') this.#footprints.accessWorld('databases', true);
     if (effect === 'anything') this.#footprints.accessAll();
     return [];
   }
@@ -164,11 +174,6 @@ export class Heap {
     this.#footprints.giveUp();
     return [];
   }
-}
-
-/** Whether the fields of an object run code, or are the bytes of a buffer that other views can share. */
-function isExotic(object: object): boolean {
-  return types.isProxy(object) || ArrayBuffer.isView(object);
 }
 
 /** Whether an object is a built-in iterator, such as `list.values()` or the result of its `map`. */

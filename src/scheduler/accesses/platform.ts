@@ -1,5 +1,6 @@
 // Knows the objects and functions of JavaScript and Node.js whose effects are understood. Any other function without probes is not.
 
+import { performance } from 'node:perf_hooks';
 import { runInNewContext } from 'node:vm';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import { patternMark } from '../../model/facts/consumers.ts';
@@ -9,7 +10,7 @@ import { statelessExports, statelessGlobals } from './statelessBuiltIns.ts';
  * What a built-in can do, apart from reading and changing its receiver and its arguments. `nothing` includes starting a timer, and using
  * files, which the scheduler sees itself. `anything` ends with its step, and is the effect of whatever may have a state of its own.
  */
-export type Effect = 'nothing' | 'prints' | 'clearsTimer' | 'anything';
+export type Effect = 'nothing' | 'prints' | 'clearsTimer' | 'usesDatabase' | 'anything';
 
 export type Platform = ReadonlyMap<unknown, Effect>;
 
@@ -27,7 +28,7 @@ const fresh = runInNewContext('({ names: Object.getOwnPropertyNames(globalThis),
 };
 
 /** Call it after the tracer and the scheduler have patched the built-ins, and before the program runs. */
-export function describePlatform(): Platform {
+export function describePlatform(): Map<unknown, Effect> {
   const effects = new Map<unknown, Effect>();
   const add = (value: unknown, effect: Effect): void => {
     if (Object(value) !== value || effects.has(value) || value === Function) return;
@@ -54,6 +55,8 @@ export function describePlatform(): Platform {
   addMethods(process.getBuiltinModule('timers'), 'nothing');
   addMethods(console, 'prints');
   addMethods(process, 'anything');
+  // times.ts follows what these return.
+  for (const each of [performance, performance.now, process.hrtime.bigint]) effects.set(each, 'nothing');
   return effects;
 }
 

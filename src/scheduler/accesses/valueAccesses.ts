@@ -16,9 +16,12 @@ import { type Call, Frame, type Scope } from './frames.ts';
 import type { Heap } from './heap.ts';
 import { kindOfFunction, type Platform, takesArgumentsApart } from './platform.ts';
 import { StepTrace } from './stepTrace.ts';
+import type { Times } from './times.ts';
 
 const variableRoles: ReadonlySet<string> = new Set(['variable', 'parameter', 'declaration', 'item', 'caught', 'setVariable']);
 const resultRoles: ReadonlySet<string> = new Set(['call', 'await', 'caught', 'parameter', 'computed', 'this']);
+/** It can read any variable. */
+const globalEval: unknown = Reflect.get(globalThis, 'eval');
 
 export class ValueAccesses implements Omit<ValueListener, 'run'> {
   /** The values that opaque code may be using now. A callback or a promise that such code creates can use them later. */
@@ -31,6 +34,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   readonly #footprints: Footprints;
   readonly #heap: Heap;
   readonly #chance: Chance;
+  readonly #times: Times;
   readonly #platform: Platform;
   readonly #scopes = new Map<number, Scope>();
   /** The scopes of the top-level code of all files. */
@@ -43,10 +47,11 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #runningCall: Call | undefined;
   #last: { readonly file: string; readonly line: number } | undefined;
 
-  constructor(footprints: Footprints, heap: Heap, chance: Chance, platform: Platform) {
+  constructor(footprints: Footprints, heap: Heap, chance: Chance, times: Times, platform: Platform) {
     this.#footprints = footprints;
     this.#heap = heap;
     this.#chance = chance;
+    this.#times = times;
     this.#platform = platform;
   }
 
@@ -64,6 +69,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   startJob(handed: readonly unknown[]): void {
     this.handed = handed;
     this.#runningCall = undefined;
+    this.#times.noteJob(handed);
   }
 
   hasSeenBytesOf(value: unknown): boolean {
@@ -79,7 +85,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     if (frame !== undefined && this.#footprints.step > 0) this.trace.add(within, index, frame, undefined);
     if (frame === undefined || role === 'enter') return;
 
-    if (role === 'pass') this.#addScope(scope, { frame, isModule: false, randomKeys: new Set(), values: new Map() });
+    if (role === 'pass') this.#addScope(scope, { frame, isModule: false, values: new Map() });
     if (role === 'statement') frame.startStatement();
     const returnsToCaller = role === 'exit' && !within.spots[0]!.isAsync;
     if (returnsToCaller) this.handed = [...frame.handedToCaller, ...this.handed];
@@ -103,7 +109,9 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     if (spot.consumer !== undefined) this.#consume(value, spot.consumer, frame, within);
     // An iterator that yields promises gives them to a combinator, whose callbacks count together.
     if (spot.use === 'yielded') this.handed = [value, frame.iterated];
-    const isRandom = this.#chance.noteValue({ spot, start: within.spots[0]!, frame, value, variable });
+    const row = { spot, start: within.spots[0]!, frame, value, variable };
+    const isRandom = this.#chance.noteValue(row);
+    this.#times.noteValue(row);
     if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
     if (spot.role === 'item') this.trace.noteProgress(frame.firstStep);
   }
@@ -115,8 +123,9 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #enter({ file, spots }: ProbedFunction, id: number): void {
     const startedBy = this.#lastCall?.isProbed ? this.#lastCall : undefined;
     const frame = new Frame(this.#footprints.step, startedBy, this.handed);
-    const scope = { frame, isModule: spots[0]!.name === topLevelName, randomKeys: new Set<string>(), values: new Map() };
+    const scope = { frame, isModule: spots[0]!.name === topLevelName, values: new Map() };
     this.#addScope(id, scope);
+    this.#times.noteUnseenKeys(spots[0]!.unseenKeys ?? []);
     if (scope.isModule) this.#modules.set(scope, file);
     this.#lastCall = undefined;
     this.handed = [];
@@ -138,8 +147,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     // What runs before the first choice is the same in all orders.
     if (frame === undefined || (gapLine !== undefined && step > 0)) this.#noteGap(file, gapLine ?? spots[index]!.line);
     this.#last = { file, line: spots[index]!.line };
-    // A random number can differ between runs even before the first choice.
-    if (gapLine !== undefined) this.#chance.noteGap();
+    // A random number or a time can differ between runs even before the first choice.
+    if (gapLine !== undefined) this.#noteUnseenReads();
     if (frame === undefined || frame.step === step) return frame;
 
     frame.step = step;
@@ -151,7 +160,12 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #noteGap(file: string, line: number): void {
     this.#last = { file, line };
     this.#footprints.giveUp();
+    this.#noteUnseenReads();
+  }
+
+  #noteUnseenReads(): void {
     this.#chance.noteGap();
+    this.#times.noteGap();
   }
 
   #meet(object: object, { role }: ConsumedSpot, frame: Frame): void {
@@ -241,6 +255,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #startCall(callee: unknown, call: Call): void {
     call.callee = callee;
     call.isProbed = typeof callee === 'function' && showsUseOfArguments(callee);
+    if (callee === globalEval) this.#noteUnseenReads();
     this.#chance.noteCall(call);
     this.#passArgument(callee, 1, call);
   }

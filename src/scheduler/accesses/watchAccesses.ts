@@ -18,9 +18,10 @@
 import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
 import { type ValueListener, valueListenerGlobal } from '../../model/facts/consumers.ts';
+import { innermostPackageOf } from '../../model/packageName.ts';
 import type { FileChange } from '../../model/schedule/lockstep.ts';
 import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
-import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { whenOpened } from '../../tracer/base/whenOpened.ts';
 import { type FileLookup, isInside } from '../files/fileLookup.ts';
@@ -36,8 +37,11 @@ import { followCallbacks, type RunParts } from './followCallbacks.ts';
 import { Footprints } from './footprints.ts';
 import { Heap } from './heap.ts';
 import { Joins } from './joins.ts';
-import { describePlatform, type Platform } from './platform.ts';
+import { describePlatform, type Effect } from './platform.ts';
+import { hidePrintedTimes } from './printedTimes.ts';
 import { StepTrace } from './stepTrace.ts';
+import { describeTimeBuiltIns } from './timeBuiltIns.ts';
+import { Times } from './times.ts';
 import { ValueAccesses } from './valueAccesses.ts';
 
 interface AccessParts {
@@ -52,14 +56,21 @@ interface AccessParts {
   readonly logLimit: LogLimit;
 }
 
+interface Run extends RunParts {
+  readonly chance: Chance;
+  readonly times: Times;
+  readonly fileOverlaps: FileOverlaps;
+}
+
 export class Accesses {
   /** Listeners that are called before the first code of each run. */
   readonly onFirstCode: (() => void)[] = [];
   readonly #internals: Internals;
   readonly #parts: AccessParts;
   readonly #files: FileAccesses;
-  #platform: Platform = new Map();
-  #run: RunParts & { readonly chance: Chance; readonly fileOverlaps: FileOverlaps };
+  #platform = new Map<unknown, Effect>();
+  #timeBuiltIns = describeTimeBuiltIns();
+  #run: Run;
   #runCount = 1;
   #statementsAtExit: number | undefined;
 
@@ -93,7 +104,9 @@ export class Accesses {
 
   /** Call this when all built-ins are patched. */
   start(): void {
+    hidePrintedTimes(() => this.#run.times.printed.textsOf(this.#run.values.runningCall));
     this.#platform = describePlatform();
+    this.#timeBuiltIns = describeTimeBuiltIns();
     this.#run = this.#createRun();
     const runCount = (): number => this.#runCount;
     const listener: ValueListener = {
@@ -121,8 +134,31 @@ export class Accesses {
     this.#run = this.#createRun();
   }
 
+  /** Call this after {@link start}, with the functions and prototypes of `node:sqlite`. */
+  addDatabaseParts(parts: readonly unknown[]): void {
+    for (const part of parts) this.#platform.set(part, 'usesDatabase');
+  }
+
   noteDraw(): void {
     this.#run.chance.noteDraw();
+  }
+
+  /** Call this for each reading of a clock. */
+  noteReading(): void {
+    const { times, values } = this.#run;
+    // As in `promise.then(Date.now)`, which has no caller on the stack.
+    const isCallback = values.handed.some((each) => times.isClock(each));
+    const reader = this.#parts.sites.findReader();
+    if (reader === 'tool') return;
+    const isOfProgram = reader === 'user' || isCallback || (reader === 'package' && this.hasCodeRun);
+    if (isOfProgram) times.noteReading(values.runningCall, this.#describeReader());
+  }
+
+  /** Such as `bank.js:12`, or `p-queue (index.js:373)`. */
+  #describeReader(): string {
+    const file = this.#run.values.line?.file ?? '';
+    const name = isInPackage(file) ? innermostPackageOf(file) : undefined;
+    return name === undefined ? this.line : `${name} (${this.line})`;
   }
 
   noteExit(): void {
@@ -139,12 +175,9 @@ export class Accesses {
     footprints.startStep();
     fileOverlaps.startStep(operation, kind);
     values.trace = new StepTrace();
-    // Newer versions of Node.js read and write a whole file in a job, which calls no native function that is watched.
+    // A job, such as the copy of a folder, calls no native function that is watched.
     const { name = '', file } = operation.fileCall ?? {};
-    if (!isFileEffect(kind)) return;
-    if (name.endsWith('Job')) this.#files.noteCall(name, file);
-    const { userCode } = operation.site;
-    if (fileOverlaps.isDuringWholeWrite(operation)) this.#parts.logLimit('wholeWrite', userCode ? shortLocation(userCode) : this.line);
+    if (isFileEffect(kind) && name.endsWith('Job')) this.#files.noteCall(name, file);
   }
 
   /** Completes the footprint of the step. Without the tracer, or in a file without probes, nothing is known. */
@@ -155,17 +188,22 @@ export class Accesses {
     values.startJob([]);
   }
 
-  #createRun(): RunParts & { readonly chance: Chance; readonly fileOverlaps: FileOverlaps } {
+  #createRun(): Run {
     const { operations, log, logLimit } = this.#parts;
-    const footprints = new Footprints(() => log.write(['notUnderstood', this.line]));
+    const footprints = new Footprints(() => {
+      log.write(['notUnderstood', this.line]);
+      times.noteNotUnderstood();
+    });
     const heap = new Heap(footprints, this.#platform);
     const chance = new Chance(() => logLimit('chance', this.line));
+    const times: Times = new Times(heap, this.#platform, this.#timeBuiltIns, (origin) => logLimit('clock', origin));
     return {
       footprints,
       heap,
       chance,
+      times,
       joins: new Joins(footprints, heap, this.#internals.stateOf),
-      values: new ValueAccesses(footprints, heap, chance, this.#platform),
+      values: new ValueAccesses(footprints, heap, chance, times, this.#platform),
       fileOverlaps: new FileOverlaps(operations, this.#files, (line) => logLimit('overlappingFiles', line)),
     };
   }

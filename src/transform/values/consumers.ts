@@ -13,14 +13,15 @@ const none: Consumer = { kind: 'none' };
 const unknown: Consumer = { kind: 'unknown' };
 
 const arithmetic: ReadonlySet<string> = new Set(['+', '-', '*', '/', '%', '**', '|']);
+const assignments: ReadonlySet<string> = new Set(['=', '+=', '-=']);
 /** These operators never convert an object. */
 const blindOperators: ReadonlySet<string> = new Set(['===', '!==', '!', 'typeof', 'void']);
 
 export function describeConsumers(region: Region): void {
   for (const [path, spot] of region.expressions) {
     spot.consumer = consumerOf(path, region);
-    const numberSpot = findNumberSpot(path, region);
-    if (numberSpot !== undefined) spot.numberSpot = numberSpot;
+    const derivedSpot = findDerivedSpot(path, region);
+    if (derivedSpot !== undefined) spot.derivedSpot = derivedSpot;
   }
 }
 
@@ -85,10 +86,18 @@ function argumentOf(call: CallNode, node: Node, region: Region): Consumer {
   return { kind: 'argument', position, call: factsOf(call, region) };
 }
 
-function findNumberSpot(path: IndexedPath, region: Region): number | undefined {
+function findDerivedSpot(path: IndexedPath, region: Region): number | undefined {
   const { node, parent } = outermost(path);
   const outer = parent!.node;
-  if (is(outer, 'VariableDeclarator') && outer.init === node) return region.spotsOfTargets.get(outer.id);
-  if (!is(outer, 'BinaryExpression') || !arithmetic.has(outer.operator)) return undefined;
-  return region.spotsByNode.get(outer) ?? findNumberSpot(parent!, region);
+  if (is(outer, 'VariableDeclarator')) return outer.init === node ? region.spotsOfTargets.get(outer.id) : undefined;
+  if (is(outer, 'ClassProperty', 'ClassPrivateProperty')) return outer.value === node ? region.spotsOfTargets.get(outer) : undefined;
+  if (is(outer, 'AssignmentExpression')) {
+    const isStatement = outermost(parent!).parent!.type === 'ExpressionStatement';
+    return isStatement && assignments.has(outer.operator) ? region.spotsOfTargets.get(outer.left) : undefined;
+  }
+
+  const isText = is(outer, 'TemplateLiteral') && parent!.parent!.type !== 'TaggedTemplateExpression';
+  const isArithmetic = is(outer, 'BinaryExpression') && arithmetic.has(outer.operator);
+  if (!isText && !isArithmetic) return undefined;
+  return region.spotsByNode.get(outer) ?? findDerivedSpot(parent!, region);
 }

@@ -10,6 +10,7 @@ import { hiddenCallee, outermost, takesName } from '../probePlaces.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { isDerived, literalKey, nameOfExpression } from './describe.ts';
+import { isFormatting, isPartOfText } from './formatting.ts';
 import { packageAt } from './imports.ts';
 import { planElement, planQuotedElement, planSpreadFields } from './memoryProbes.ts';
 import { planCall } from './planCall.ts';
@@ -112,6 +113,7 @@ function describe(path: IndexedPath, context: Context, anchor: Anchor, isQuoted:
     else if (at > 0 && is(node, 'LogicalExpression', 'ConditionalExpression')) operand(child, {}, conditional(anchor));
     else operand(child, hasIndexes && !isConstant(child.node) ? { use: 'member', memberKey: String(at) } : {});
   }
+  if (context.walk.tracksAccesses && isPartOfText(path)) return { role: 'computed' };
   return isArray ? { role: 'literal' } : undefined;
 }
 
@@ -144,7 +146,9 @@ function member(path: IndexedPath, context: Context, quotedAt: Anchor | undefine
   const key = literalKey(property, computed);
   const plan = (node: Node, facts: Facts, at: Anchor | undefined): Draft | undefined =>
     at === undefined ? wrapped(childOf(path, node), plain, facts) : quoted(childOf(path, node), plain, at, facts);
-  const holder = plan(object, { use: 'holder' }, isInChain ? anchor : quotedAt);
+  const isNeverQuoted = context.walk.tracksAccesses && isFormatting(path.node);
+  const holderAt = isNeverQuoted ? undefined : quotedAt;
+  const holder = plan(object, { use: 'holder' }, isInChain ? anchor : holderAt);
   const mayThrow = type === 'OptionalMemberExpression' && operandOf(property, path, true) === undefined;
   const keyAt = quotedAt && mayThrow ? conditional(quotedAt) : quotedAt;
   const keySpot = key === undefined && computed ? plan(property, { use: 'key' }, keyAt) : undefined;

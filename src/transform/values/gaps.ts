@@ -3,14 +3,16 @@
 //     function wait({ ms } = usual) {}  V8 quotes the default of a pattern, so it has no probe
 //     next()[key].run()                 V8 quotes `key`, and a probe before the call of `next` would read it too early
 
+import { anyKey } from '../../model/facts/consumers.ts';
 import { closest, contains } from '../paths.ts';
 import { outermost } from '../probePlaces.ts';
 import { bindingOf } from '../scopes.ts';
 import { keyOf } from '../state/writes.ts';
-import { is, isFunction, type Node } from '../syntax.ts';
+import { is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { childrenOf, type IndexedPath } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { isWritten } from './consumers.ts';
+import { literalKey } from './describe.ts';
 import type { Region } from './region.ts';
 
 const usesOfState: ReadonlySet<string> = new Set(['Identifier', 'ThisExpression', 'Super', 'PrivateName', 'Import', 'ImportExpression']);
@@ -21,11 +23,29 @@ export function markGaps(regions: ReadonlyMap<Node, Region>, { tree, lines }: Wa
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     if (path.isErased) continue;
     for (const child of childrenOf(path)) open.push(child);
-    if (!usesOfState.has(path.type) || !needsSpot(path)) continue;
+    const readsField = isFieldRead(path);
+    if (!readsField && (!usesOfState.has(path.type) || !needsSpot(path))) continue;
     const owner = closest(path, (node) => regions.has(node) || isFunction(node))?.node;
     const region = owner && regions.get(owner);
-    if (region !== undefined && !hasSpot(path, region)) region.spots[0]!.gapLine ??= lines.lineAt(path.node.start);
+    if (region === undefined) continue;
+    if (readsField) markUnseenKey(path.node as NodeOf<'MemberExpression'>, region);
+    else if (!hasSpot(path, region)) region.spots[0]!.gapLine ??= lines.lineAt(path.node.start);
   }
+}
+
+/** A method that is called is no data. */
+function isFieldRead(path: IndexedPath): boolean {
+  if (!is(path.node, 'MemberExpression', 'OptionalMemberExpression')) return false;
+  const { node, parent } = outermost(path);
+  const outer = parent!.node;
+  if (is(outer, 'CallExpression', 'OptionalCallExpression')) return outer.callee !== node;
+  return !is(outer, 'AssignmentExpression') || outer.operator !== '=' || outer.left !== node;
+}
+
+function markUnseenKey(member: NodeOf<'MemberExpression'>, { spots, spotsByNode }: Region): void {
+  if (spotsByNode.has(member)) return;
+  const start = spots[0]!;
+  start.unseenKeys = [...new Set(start.unseenKeys).add(literalKey(member.property, member.computed) ?? anyKey)];
 }
 
 function needsSpot(path: IndexedPath): boolean {

@@ -91,12 +91,13 @@ function markChange(
   callee: IndexedPath,
   { key, holder }: Facts,
   args: readonly (Draft | undefined)[],
-  { region }: Context,
+  { region, walk }: Context,
   anchor: Anchor,
 ): void {
   if (key === 'assign' && nameOfExpression(callee.node) !== 'Object.assign') return;
   const receiver = key === 'assign' ? args[0]?.index : holder;
   const last = args.findLast((each) => each?.use === 'argument') ?? args.findLast(Boolean) ?? (holder ? region.spots[holder] : undefined);
   if (last !== undefined) Object.assign(last, { method: key, receiver, methodKey: args[0]?.index });
-  else anchor.probes.push(missed(region.add('call', callee.node, { method: key! })));
+  // `explore --all` finds such a change by comparing what was handed over, as in `[...names].sort()`.
+  else if (!walk.tracksAccesses) anchor.probes.push(missed(region.add('call', callee.node, { method: key! })));
 }

@@ -43,7 +43,7 @@ export const counter: string = `${G}N`;
 /** For each function. They enlarge its frame, and so lower the depth to which it can recurse. */
 const maxCaches = 16;
 
-const targetRoles: ReadonlySet<SpotRole> = new Set(['parameter', 'declaration', 'item', 'caught', 'setVariable']);
+const targetRoles: ReadonlySet<SpotRole> = new Set(['parameter', 'declaration', 'item', 'caught', 'setVariable', 'setField']);
 
 const furtherSites = /\0<\d+>/g;
 
@@ -51,7 +51,7 @@ export class Region {
   readonly spots: Draft[] = [];
   /** The indexes of the spots of expressions. */
   readonly spotsByNode: Map<Node, number> = new Map();
-  /** These two are filled only for `explore --all`. A target is a variable that gets a value. */
+  /** These two are filled only for `explore --all`. A target is a variable or a field that gets a value. */
   readonly expressions: Map<IndexedPath, Draft> = new Map();
   readonly spotsOfTargets: Map<Node, number> = new Map();
   /** The id of the call itself, also in its loops. */

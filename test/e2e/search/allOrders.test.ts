@@ -158,7 +158,6 @@ it.each([
   ['`eval` reads a random number', "function f(n) { return eval('n < 1'); } f(Math.random());", 'uses random'],
   ['a generator gets a random number', 'function* f(n) { n < 1; } const g = f(Math.random()); g.next();', 'uses random'],
   ['node:crypto draws', "require('crypto').randomUUID();", 'uses random numbers'],
-  ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
   [
     'a write is not awaited',
     "const fs = require('fs'); fs.writeFile('a', '1', () => {});\nfs.existsSync('a');",

@@ -25,6 +25,7 @@ const inConflict: Record<string, Pair> = {
   'result of a getter': ['const list = []; const a = { get list() { return list; } };', 'a.list.push(1);', 'const n = list.length;'],
   'result of a call': ['const list = []; const get = () => list;', 'get().push(1);', 'const n = list[0];'],
   'list in a literal': ['const a = [];', '[a][0].push(1);', 'const n = a.length;'],
+  'sort of a result': ['const a = [2, 1]; const get = () => a;', 'get().sort();', 'const n = a[0];'],
   sort: ['const a = [2, 1];', 'a.sort();', 'const n = a[0];'],
   map: ['const a = new Map();', 'a.set(1, 2);', 'const n = a.size;'],
   'entry of a map': ['const inner = []; const a = new Map([[1, inner]]);', 'a.get(1).push(1);', 'const n = inner.length;'],
