@@ -1,4 +1,4 @@
-// Seeded programs with locks, queues, polling, joins, files and planted leaks, and their outcomes in all orders without any reduction.
+// Seeded programs with locks, queues, polling, joins, files, clocks and planted leaks, and their outcomes in all orders without any reduction.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -29,6 +29,31 @@ const leaks = [
   ['(events.defaultMaxListeners - 10)', 'events.defaultMaxListeners = 10 + $'],
 ];
 
+/** `$` is a reading. These uses decide nothing. */
+const idleTimes = [
+  'state.at = $;',
+  'times.push({ id: x, at: $ });',
+  'elapsed += $ - start;',
+  'void copy(stamp({ at: $ }));',
+  'await sleep(Math.min(1, $));',
+];
+/** Each of these decides by a time of its own, or by one that another step may have stored. */
+const decidingTimes = [
+  'if ($ % 2) x++;',
+  'seen.push(state.at > start);',
+  'seen.push(times.some(({ at }) => at % 2));',
+  'seen.push(Object.values(state).join().length);',
+  'if (elapsed > 1) x++;',
+  'seen.push(copy(stamp({})).stampedAt % 2);',
+  'seen.push(times.toSorted((a, b) => b.at - a.at).at(0)?.id);',
+];
+const readings = ['Date.now()', 'new Date().getTime()', 'Math.round(performance.now())'];
+const clockDeclarations = `const start = Date.now();
+let elapsed = 0;
+const times = [];
+const stamp = (record) => { record.stampedAt = Date.now(); return record; };
+const copy = (record) => ({ ...record });`;
+
 const declarations = `let x = 0;
 const state = { y: 0, isBusy: false };
 const sleep = (ms = 1) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -50,15 +75,29 @@ const take = () => (items.length > 0 ? items.shift() : new Promise((resolve) => 
 export interface OrderProgram {
   readonly name: string;
   readonly source: string;
+  readonly readsClock: boolean;
+  /** Whether it has a statement that can decide by a time. Such a statement need not run. */
+  readonly mayDependOnClock: boolean;
 }
 
-export function generateProgram(seed: number): OrderProgram {
+export function generateProgram(seed: number, mayReadClock = false): OrderProgram {
   const random = createRandom(`orders ${seed}`);
   const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)];
   const theme = pick(['variables', 'locks', 'queue', 'polling', 'polling', 'files', 'folders', 'leaks']);
   const further = { files, leaks: [pick(leaks)] }[theme] ?? variables;
   const stores = [pick(variables), pick(further), pick(further)];
   let pollMs = 100;
+  // With numbers of their own, so that a seed keeps the rest of its program.
+  const randomOfClock = createRandom(`clocks ${seed}`);
+  const pickOfClock = <Item>(items: readonly Item[]): Item => items[Math.floor(randomOfClock() * items.length)];
+  const usesOfTimes = mayReadClock ? pickOfClock([[], idleTimes, [...idleTimes, ...decidingTimes]]) : [];
+  let mayDependOnClock = false;
+  const useOfTime = (): string => {
+    if (usesOfTimes.length === 0) return '';
+    const use = pickOfClock(usesOfTimes);
+    mayDependOnClock ||= decidingTimes.includes(use);
+    return use.replace('$', pickOfClock(readings));
+  };
 
   const read = (): string => pick(stores)[0];
   const write = (): string => `${pick(stores)[1].replace('$', pick(['1', '2', `(${read()} + 1)`]))};`;
@@ -95,7 +134,7 @@ export function generateProgram(seed: number): OrderProgram {
         (call) => `seen.push(await fs.promises.${call}.catch(code));`,
       ),
   };
-  const step = (): string => `${pick(['await sleep();', ...(waits[theme]?.() ?? [])])} ${statement()}`;
+  const step = (): string => `${pick(['await sleep();', ...(waits[theme]?.() ?? [])])} ${statement()} ${useOfTime()}`;
 
   const sizes =
     theme === 'folders'
@@ -113,7 +152,9 @@ export function generateProgram(seed: number): OrderProgram {
         ]);
   const tasks = sizes.map((size) => `(async (seen) => { ${Array.from({ length: size }, step).join(' ')} return seen; })([])`);
   const joined = tasks.splice(0, pick([2, 2, tasks.length]));
+  const readsClock = usesOfTimes.length > 0;
   const body = `${declarations}
+${readsClock ? clockDeclarations : ''}
 async function main(seen) {
   seen.push(await Promise.${pick(['all', 'all', 'allSettled'])}([\n${joined.join(',\n')}]));
   ${pick([statement(), statement(), `await sleep(); ${statement()}`])}
@@ -124,9 +165,10 @@ ${pick(['Promise.all', 'Promise.all', 'Promise.race'])}([main([]),\n${tasks.join
 if (typeof startOrder === 'function') startOrder();`;
 
   const modules = ['fs', 'events', 'counter'];
+  const clock = { readsClock, mayDependOnClock };
   if (random() < 0.5)
-    return { name: 'main.cjs', source: `${modules.map((name) => `const ${name} = require('${name}');`).join('\n')}\n${body}` };
-  return { name: 'main.mjs', source: `${modules.map((name) => `import ${name} from '${name}';`).join('\n')}\n${body}` };
+    return { ...clock, name: 'main.cjs', source: `${modules.map((name) => `const ${name} = require('${name}');`).join('\n')}\n${body}` };
+  return { ...clock, name: 'main.mjs', source: `${modules.map((name) => `import ${name} from '${name}';`).join('\n')}\n${body}` };
 }
 
 /** `folder` must be empty. */
@@ -138,14 +180,17 @@ export function writeProgram(folder: string, { name, source }: OrderProgram): vo
   }
 }
 
-/** Starts one process for each order. Returns null if there are more than `maxOrders`. */
-export function findPlainOutcomes(folder: string, { name }: OrderProgram, maxOrders: number): readonly string[] | null {
+/**
+ * Starts one process for each order. Returns null if there are more than `maxOrders`.
+ * @param tickMs - how far the clocks advance at each reading
+ */
+export function findPlainOutcomes(folder: string, { name }: OrderProgram, maxOrders: number, tickMs = 0): readonly string[] | null {
   const outcomes = new Set<string>();
   const open: number[][] = [[]];
   for (let count = 0; open.length > 0; count++) {
     if (count + open.length > maxOrders) return null;
     const order = open.pop()!;
-    const env = { ...process.env, ORDER: JSON.stringify(order) };
+    const env = { ...process.env, ORDER: JSON.stringify(order), TICK_MS: String(tickMs) };
     const { stdout, stderr, status } = spawnSync(process.execPath, ['-r', plainOrder, name], { cwd: folder, env, encoding: 'utf8' });
     for (const entry of readdirSync(folder)) if (entry.length === 1) rmSync(join(folder, entry), { recursive: true });
     const { options, isLivelock } = JSON.parse(/^\{"options".*\}/m.exec(stderr)![0]) as { options: number[]; isLivelock: boolean };

@@ -1,7 +1,7 @@
 // A preload that runs a generated program in one given order, without Trace Concurrency. Its last line has the number of options at each choice.
 //
 // ORDER has the index of the option for each choice. A timer of 100 ms or more belongs to a loop that polls. If firing it only starts it
-// again, nothing has changed, so it waits for another step.
+// again, nothing has changed, so it waits for another step. The clocks advance by TICK_MS at each reading.
 
 const fs = require('node:fs');
 const order = JSON.parse(process.env.ORDER);
@@ -19,6 +19,16 @@ globalThis.setTimeout = (run, ms) => {
   return timer;
 };
 globalThis.clearTimeout = (timer) => pending.delete(timer);
+
+let nowMs = 1000;
+const readClock = () => (nowMs += Number(process.env.TICK_MS));
+performance.now = readClock;
+globalThis.Date = class extends Date {
+  static now = readClock;
+  constructor() {
+    super(readClock());
+  }
+};
 
 // An operation takes place in one step, and completes in a later one.
 for (const name of ['mkdir', 'rmdir', 'readdir', 'rename'])
