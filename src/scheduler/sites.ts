@@ -153,9 +153,11 @@ export class Sites {
    */
   findReader(): 'user' | 'package' | 'tool' | 'node' {
     const { call, userCode, isBackground } = this.#findCaller();
-    if (isBackground) return 'tool';
-    if (call === undefined) return 'node';
-    if (basename(this.#scriptOf(call)!.path) === '.pnp.cjs') return 'tool';
+    if (call === undefined) return isBackground ? 'tool' : 'node';
+    const { path } = this.#scriptOf(call)!;
+    // A spy passes the reading on to the program.
+    const isOfRunner = isBackground && !path.startsWith('node:internal/test_runner/mock/');
+    if (isOfRunner || basename(path) === '.pnp.cjs') return 'tool';
     return userCode === undefined ? 'package' : 'user';
   }
 

@@ -38,6 +38,10 @@ interface ConsumerFacts {
   readonly unseenKeys?: readonly string[];
   /** Of `enter`: the first line at which the function uses a variable that has no spot. */
   readonly gapLine?: number;
+  /** Of `enter`: one of those variables may be looked at. Otherwise they are only `require`, follow `typeof`, or are part of `module.exports = { a, b }`. */
+  readonly hasUnseenReads?: boolean;
+  /** Of `enter`: the variables that such an assignment exports. */
+  readonly exportedNames?: readonly string[];
   /** Of `enter`: it starts the value of a field, or the default of the parameter at `position`. These run before the body of a call. */
   readonly isInitializer?: boolean;
 }

@@ -9,6 +9,7 @@ import type { Call, Frame, Scope } from './frames.ts';
 
 /** The value of one spot. */
 export interface ValueRow {
+  readonly file: string;
   readonly spot: ConsumedSpot;
   /** The first spot of its function. */
   readonly start: ConsumedSpot;

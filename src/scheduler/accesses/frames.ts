@@ -18,6 +18,8 @@ export interface Call {
 export interface Scope {
   readonly frame: Frame;
   readonly isModule: boolean;
+  /** The variables that it exports without a spot. */
+  readonly exportedNames?: readonly string[] | undefined;
   /** The last value that was seen for each variable. */
   readonly values: Map<string, unknown>;
 }

@@ -5,7 +5,7 @@
 
 import { types } from 'node:util';
 import { entryOf } from '../../model/entryOf.ts';
-import { anyKey } from '../../model/facts/consumers.ts';
+import { anyKey, type ConsumedSpot } from '../../model/facts/consumers.ts';
 import type { ValueRow } from './derivedValues.ts';
 import type { Frame } from './frames.ts';
 import { type Heap, stateOf } from './heap.ts';
@@ -58,17 +58,17 @@ export class TimeFields {
     return true;
   }
 
-  /** Undefined unless the spot may have taken a stored time from an object. */
+  /** Undefined unless the spot has taken a stored time from a field. */
   findOrigin({ spot, value }: ValueRow): string | undefined {
-    if (this.#stored.size === 0) return undefined;
-    if (spot.role === 'field') return this.#findStored(spot.key || anyKey, value);
-    // A pattern can also assign to a field, and an import can be a field of `module.exports`.
-    if (spot.role === 'setField' || spot.role === 'import') return this.#findStored(anyKey, value);
-    if (spot.memberKey === undefined || spot.use === 'member') return undefined;
-    const origin = this.#findStored(spot.memberKey, value);
-    if (origin !== undefined || spot.memberKey !== anyKey || Object(value) === value) return origin;
-    // A nested pattern can take a text apart.
-    return this.#listStored(anyKey).find(([token]) => typeof token === 'string')?.[1];
+    const key = this.#stored.size === 0 ? undefined : keyReadBy(spot);
+    if (key === undefined) return undefined;
+    if (key !== anyKey) return this.#findStored(key, value);
+
+    // Under an unknown key, an equal value need not be the time, and must not be hidden in the output. A nested pattern can take a text apart.
+    const mayBePart = spot.memberKey === anyKey && Object(value) !== value;
+    for (const [token, origin] of this.#listStored(anyKey))
+      if (Object.is(token, tokenOf(value)) || (mayBePart && typeof token === 'string')) this.#onDependence(origin);
+    return undefined;
   }
 
   noteUnseenKeys(keys: readonly string[]): void {
@@ -138,14 +138,21 @@ export class TimeFields {
   }
 
   #findStored(key: string, value: unknown): string | undefined {
-    const token = tokenOf(value);
-    return key === anyKey ? this.#listStored(key).find(([each]) => Object.is(each, token))?.[1] : this.#stored.get(key)?.get(token);
+    return this.#stored.get(key)?.get(tokenOf(value));
   }
 
   #listStored(key: string): readonly (readonly [token: unknown, origin: string])[] {
     const lists = key === anyKey ? [...this.#stored.values()] : [this.#stored.get(key) ?? []];
     return lists.flatMap((each) => [...each]);
   }
+}
+
+/** The key of the field from which a spot may have its value. */
+function keyReadBy({ role, key, memberKey, use }: ConsumedSpot): string | undefined {
+  if (role === 'field') return key || anyKey;
+  // A pattern can also assign to a field, and an import can be a field of `module.exports`.
+  if (role === 'setField' || role === 'import') return anyKey;
+  return use === 'member' ? undefined : memberKey;
 }
 
 /** The copy of a `Date` has the same token, and so do both zeros. */

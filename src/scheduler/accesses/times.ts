@@ -28,8 +28,8 @@ export class Times {
   readonly #fields: TimeFields;
   /** The origins of all readings so far. */
   readonly #origins = new Set<string>();
-  /** The origins of the times in top-level variables, which other files can import. */
-  readonly #exportable = new Map<unknown, string>();
+  /** The times in top-level variables, which other files can import. */
+  readonly #exportable = new Map<unknown, { readonly origin: string; readonly file: string }>();
   readonly #readingCalls = new WeakSet<Call>();
   #hasGap = false;
 
@@ -78,11 +78,10 @@ export class Times {
   noteValue(row: ValueRow): void {
     this.#fields.noteHolder(row);
     if (this.#origins.size === 0) return;
-    const unseen = this.#derived.findUnseenParameter(row) ?? this.#findExported(row.value);
+    const unseen = this.#derived.findUnseenParameter(row) ?? this.#findExported(row);
     if (unseen !== undefined) this.#onDependence(unseen);
 
-    const imported = row.spot.role === 'import' ? this.#exportable.get(row.value) : undefined;
-    const origin = this.#derived.takeOrigin(row) ?? imported ?? this.#fields.findOrigin(row);
+    const origin = this.#derived.takeOrigin(row) ?? this.#fields.findOrigin(row);
     if (origin === undefined) this.#noteOtherValue(row);
     else if (!this.#passOn(row, origin)) this.#onDependence(origin);
   }
@@ -94,7 +93,8 @@ export class Times {
     if (!canBeTime(value)) return false;
     this.printed.noteTime(row);
     if (targetRoles.has(spot.role)) {
-      if (variable?.scope.isModule) this.#exportable.set(value, origin);
+      if (variable?.scope.exportedNames?.includes(spot.key!)) return false;
+      if (variable?.scope.isModule) this.#exportable.set(value, { origin, file: row.file });
       return this.#derived.passToVariable(row, origin);
     }
     if (spot.role === 'setField' || spot.use === 'member') return this.#fields.store(row, origin);
@@ -149,11 +149,16 @@ export class Times {
     if (startedBy === undefined) this.#fields.noteOpaqueUse([...handedToCaller, value]);
   }
 
-  /** The exports of a module can be read under any name, and by opaque code. */
-  #findExported(value: unknown): string | undefined {
-    if (this.#exportable.size === 0 || !types.isModuleNamespaceObject(value)) return undefined;
-    const exported = Reflect.ownKeys(value as object).map((key) => attempt(() => Reflect.get(value as object, key)));
-    return this.#exportable.get(exported.find((each) => this.#exportable.has(each)));
+  /** The exports of a module can be read under any name, also from the result of `require`, and by opaque code. */
+  #findExported({ file, spot, value }: ValueRow): string | undefined {
+    if (this.#exportable.size === 0) return undefined;
+    if (!types.isModuleNamespaceObject(value)) {
+      const exported = this.#exportable.get(value);
+      const mayBeImport = spot.role === 'import' || spot.role === 'field' || spot.memberKey !== undefined;
+      return mayBeImport && exported?.file !== file ? exported?.origin : undefined;
+    }
+    const members = Reflect.ownKeys(value as object).map((key) => attempt(() => Reflect.get(value as object, key)));
+    return this.#exportable.get(members.find((each) => this.#exportable.has(each)))?.origin;
   }
 }
 

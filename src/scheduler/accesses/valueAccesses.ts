@@ -109,7 +109,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     if (spot.consumer !== undefined) this.#consume(value, spot.consumer, frame, within);
     // An iterator that yields promises gives them to a combinator, whose callbacks count together.
     if (spot.use === 'yielded') this.handed = [value, frame.iterated];
-    const row = { spot, start: within.spots[0]!, frame, value, variable };
+    const row = { file: within.file, spot, start: within.spots[0]!, frame, value, variable };
     const isRandom = this.#chance.noteValue(row);
     this.#times.noteValue(row);
     if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
@@ -123,9 +123,10 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #enter({ file, spots }: ProbedFunction, id: number): void {
     const startedBy = this.#lastCall?.isProbed ? this.#lastCall : undefined;
     const frame = new Frame(this.#footprints.step, startedBy, this.handed);
-    const scope = { frame, isModule: spots[0]!.name === topLevelName, values: new Map() };
+    const { name, exportedNames, unseenKeys = [] } = spots[0]!;
+    const scope = { frame, isModule: name === topLevelName, exportedNames, values: new Map() };
     this.#addScope(id, scope);
-    this.#times.noteUnseenKeys(spots[0]!.unseenKeys ?? []);
+    this.#times.noteUnseenKeys(unseenKeys);
     if (scope.isModule) this.#modules.set(scope, file);
     this.#lastCall = undefined;
     this.handed = [];
@@ -142,13 +143,13 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
    */
   #resume({ file, spots }: ProbedFunction, index: number, id: number): Frame | undefined {
     const { step } = this.#footprints;
-    const { gapLine } = spots[0]!;
+    const { gapLine, hasUnseenReads } = spots[0]!;
     const frame = this.#scopes.get(id)?.frame;
     // What runs before the first choice is the same in all orders.
     if (frame === undefined || (gapLine !== undefined && step > 0)) this.#noteGap(file, gapLine ?? spots[index]!.line);
     this.#last = { file, line: spots[index]!.line };
     // A random number or a time can differ between runs even before the first choice.
-    if (gapLine !== undefined) this.#noteUnseenReads();
+    if (hasUnseenReads) this.#noteUnseenReads();
     if (frame === undefined || frame.step === step) return frame;
 
     frame.step = step;

@@ -27,7 +27,7 @@ interface Transfer {
 }
 
 // Captured at startup, because the program may replace them.
-const { openSync, fstatSync, readSync, writeSync, closeSync } = fs;
+const { statSync, openSync, fstatSync, readSync, writeSync, closeSync } = fs;
 /** Node.js reads a larger file in several operations anyway. */
 const maxReadBytes = 512 * 1024;
 
@@ -54,8 +54,8 @@ export class WholeFiles {
       scope.emitDestroy();
     };
     return () => {
-      const descriptor = attempt(() => openSync(file.path as string, file.flags, file.mode));
-      // The job fails in the same way, and makes the error.
+      const descriptor = attempt(() => openRegularFile(file));
+      // After an error, the job fails in the same way.
       if (descriptor === undefined) return runNatively();
       const transfer = isWrite ? planWrite(file) : planRead(descriptor);
       if (transfer !== undefined) return this.#holdTransfer(operation, descriptor, transfer, complete);
@@ -75,6 +75,12 @@ export class WholeFiles {
   }
 }
 
+/** Undefined for anything else, such as a named pipe, whose opening would block this thread. */
+function openRegularFile({ path, flags, mode }: JobFile): number | undefined {
+  const isRegular = statSync(path as string, { throwIfNoEntry: false })?.isFile() ?? true;
+  return isRegular ? openSync(path as string, flags, mode) : undefined;
+}
+
 function planWrite({ data, encoding }: JobFile): Transfer {
   const run = (descriptor: number): readonly unknown[] => {
     const bytes = bytesOf(data!, encoding);
@@ -91,9 +97,8 @@ function bytesOf(data: string | NodeJS.ArrayBufferView, encoding: BufferEncoding
 
 /** Undefined if the job only opens the file, and leaves the reading to further operations. */
 function planRead(opened: number): Transfer | undefined {
-  const stats = fstatSync(opened);
-  const { size } = stats;
-  if (!stats.isFile() || size === 0 || size > maxReadBytes) return undefined;
+  const { size } = fstatSync(opened);
+  if (size === 0 || size > maxReadBytes) return undefined;
 
   const run = (descriptor: number): readonly unknown[] => {
     const buffer = Buffer.alloc(size);

@@ -4,6 +4,7 @@
 //     next()[key].run()                 V8 quotes `key`, and a probe before the call of `next` would read it too early
 
 import { anyKey } from '../../model/facts/consumers.ts';
+import { isExports, isRequire, replacesExports } from '../exportForms.ts';
 import { closest, contains } from '../paths.ts';
 import { outermost } from '../probePlaces.ts';
 import { bindingOf } from '../scopes.ts';
@@ -29,8 +30,35 @@ export function markGaps(regions: ReadonlyMap<Node, Region>, { tree, lines }: Wa
     const region = owner && regions.get(owner);
     if (region === undefined) continue;
     if (readsField) markUnseenKey(path.node as NodeOf<'MemberExpression'>, region);
-    else if (!hasSpot(path, region)) region.spots[0]!.gapLine ??= lines.lineAt(path.node.start);
+    else if (!hasSpot(path, region)) markGap(path, region, lines.lineAt(path.node.start));
   }
+}
+
+function markGap(path: IndexedPath, { spots }: Region, line: number): void {
+  const start = spots[0]!;
+  const { node } = path;
+  start.gapLine ??= line;
+  if (is(node, 'Identifier') && isExportedAsItIs(path)) start.exportedNames = [...(start.exportedNames ?? []), node.name];
+  else if (!isNameOfLoader(path) && !isOperandOfTypeof(path)) start.hasUnseenReads = true;
+}
+
+/** As `a` is in a top-level `module.exports = { a }`. */
+function isExportedAsItIs({ node, parent, owner }: IndexedPath): boolean {
+  const property = parent!.node;
+  const assignment = parent!.parent?.parent?.node;
+  const isValue = is(property, 'ObjectProperty') && property.value === node;
+  return isValue && owner === undefined && assignment !== undefined && replacesExports(assignment);
+}
+
+function isOperandOfTypeof({ parent }: IndexedPath): boolean {
+  const outer = parent!.node;
+  return is(outer, 'UnaryExpression') && outer.operator === 'typeof';
+}
+
+/** As `require` is in `require('a')`, and `module` in `module.exports`. */
+function isNameOfLoader({ node, parent }: IndexedPath): boolean {
+  const outer = parent!.node;
+  return (is(outer, 'CallExpression') && outer.callee === node && isRequire(outer)) || isExports(outer);
 }
 
 /** A method that is called is no data. */

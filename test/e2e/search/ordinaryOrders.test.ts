@@ -38,6 +38,12 @@ Promise.all(['a', 'b'].map(add)).then(() => {
   expect({ outcomes, doubts }).toEqual({ outcomes: ['[…] a,b | … {"at":…} | took … ms, … | all: …ms'], doubts: [] });
 });
 
+it('follows times and random numbers in files that require and export', async () => {
+  const files = { 'wait.cjs': 'const wait = () => setTimeout(() => {}, Math.random()); module.exports = { wait };' };
+  const { outcomes, doubts } = await exploreAll("const { wait } = require('./wait.cjs'); wait(); console.log(Date.now());", files);
+  expect({ outcomes, doubts }).toEqual({ outcomes: ['…'], doubts: [] });
+});
+
 it('keeps a printed time whose digits are also those of another value', async () => {
   expect((await exploreAll("const now = Date.now(); console.log('job 0 took', now - now);")).outcomes).toEqual(['job 0 took 0']);
 });
@@ -80,9 +86,12 @@ it.each([
   ['a function reads it unseen', 'function isLate() { return arguments[0] > 5; } isLate(Date.now());'],
   ['code that is not understood can read it', 'const a = {}; const view = new Proxy(a, {}); a.at = Date.now(); JSON.stringify(view);'],
   ['no code of the program calls the clock', 'Promise.resolve().then(Date.now);'],
+  ['a spy of node:test reads it', "require('node:test').mock.method(Date, 'now'); Date.now() > 5;"],
   ['another file imports it', "const { start } = require('./start.mjs'); start > 5;"],
+  ['another file requires it', "const { start } = require('./start.cjs'); start > 5;"],
 ])('doubts a time if %s', async (_, source) => {
-  const { doubts } = await exploreAll(source, { 'start.mjs': 'export const start = Date.now();' });
+  const files = { 'start.mjs': 'export const start = Date.now();', 'start.cjs': 'const start = Date.now(); module.exports = { start };' };
+  const { doubts } = await exploreAll(source, files);
   expect(doubts).toEqual([expect.stringContaining('reads a clock')]);
 });
 
