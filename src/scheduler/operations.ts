@@ -72,7 +72,7 @@ export interface Arrival {
   /** Of a command: whether it has to wait for others. */
   readonly isBlocked?: (isDue: boolean) => boolean;
   readonly run: (bytes: Uint8Array | undefined) => void;
-  /** Called instead of `run` if its handle is closed before its turn. */
+  /** Called instead of `run` if its handle is closed, or its run ends, before its turn. */
   readonly discard?: () => void;
 }
 
@@ -161,6 +161,7 @@ export class Operations {
 
   /** Forgets all callbacks that are held, because their run is over. */
   dropAll(): void {
+    for (const { held } of this.#waiting.values()) for (const callback of held) callback.discard?.();
     this.#waiting.clear();
   }
 

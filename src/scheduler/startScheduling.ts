@@ -23,6 +23,7 @@ import { PoolWait } from './loop/poolWait.ts';
 import { Timers } from './loop/timers.ts';
 import { Operations } from './operations.ts';
 import { replaceRequestTimeouts } from './otherClocks/requestTimeouts.ts';
+import { replaceSqliteDates } from './otherClocks/sqliteDates.ts';
 import { createDateReader, createMonotonicLogger } from './readings.ts';
 import { CommandOrder } from './servers/commandOrder.ts';
 import { HeldWrites } from './servers/heldWrites.ts';
@@ -40,6 +41,7 @@ import { watchSharedMemory } from './sources/sharedMemory.ts';
 import { Sockets, watchSocketUses } from './sources/sockets.ts';
 import { ThreadPool } from './sources/threadPool.ts';
 import { holdUserBuffers } from './sources/userBuffers.ts';
+import { WholeFiles } from './sources/wholeFiles.ts';
 import { startChoosing } from './startChoosing.ts';
 import { Steps } from './steps.ts';
 import type { OwnThreadLog, ThreadLog } from './threadLog.ts';
@@ -127,7 +129,9 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   const fileTimes = new FileTimes(internals, () => wallClock.now());
   const ownFolders = contract.folders?.own ?? [];
   const accesses = choices && new Accesses(internals, { operations, sites, lookup, root: contract.root, ownFolders, log, logLimit });
-  new ThreadPool(internals, parts, resources).install();
+  const hasChosenOrder = choices !== undefined || recorded?.sleepsAnyTime === true;
+  new ThreadPool(internals, parts, resources, hasChosenOrder ? new WholeFiles(operations, recorded) : undefined).install();
+  if (hasChosenOrder) replaceSqliteDates(internals, () => clocks.readDate());
   informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: wallClock.share() }));
   countSynchronousWaits(internals, parts, () => replay?.returnMs);
   // The channel of a test runner is not scheduled: what it says varies from run to run.
@@ -140,7 +144,7 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   // A schedule without data may come from a release that held none under jsdom.
   const bufferClass = recorded?.steps.every(({ data }) => !data) ? undefined : ownArrayBuffer;
   new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback, bufferClass }).install();
-  const checkModules = watchNativeWork(wallClock, deadEnds && (() => deadEnds.noteUnseenWork()));
+  const checkModules = watchNativeWork(wallClock, hasChosenOrder, deadEnds && (() => deadEnds.noteUnseenWork()));
   const onEndless = (): void => endEndlessRun(thread, warm);
   const chosenOrder =
     accesses &&

@@ -4,13 +4,14 @@ import { intercept } from '../../tracer/base/patch.ts';
 import type { WallClock } from '../wallClock.ts';
 
 /** Entries of `process.moduleLoadList` for the modules whose native code reads the clock by itself. */
-const withRealClock = ['NativeModule sqlite', 'NativeModule ffi', 'NativeModule wasi'];
+const sqlite = 'NativeModule sqlite';
+const withRealClock = [sqlite, 'NativeModule ffi', 'NativeModule wasi'];
 
 /**
  * Returns a function to call before time passes, which checks the modules of Node.js that were loaded.
  * @param onUnseenWork - is called when work starts that can continue the program outside of a step
  */
-export function watchNativeWork(wallClock: WallClock, onUnseenWork?: () => void): () => void {
+export function watchNativeWork(wallClock: WallClock, hasVirtualSqlite: boolean, onUnseenWork?: () => void): () => void {
   for (const [owner, name] of [
     [process, 'dlopen'],
     [Atomics, 'waitAsync'],
@@ -23,9 +24,11 @@ export function watchNativeWork(wallClock: WallClock, onUnseenWork?: () => void)
   }
   if (onUnseenWork !== undefined) watchCompiling(onUnseenWork);
   const { moduleLoadList } = process as unknown as { readonly moduleLoadList: readonly string[] };
+  // With `hasVirtualSqlite`, the date functions of SQLite have been replaced.
+  const watched = withRealClock.filter((name) => name !== sqlite || !hasVirtualSqlite);
   let checked = 0;
   return () => {
-    if (withRealClock.some((name) => moduleLoadList.includes(name, checked))) wallClock.share();
+    if (watched.some((name) => moduleLoadList.includes(name, checked))) wallClock.share();
     checked = moduleLoadList.length;
   };
 }
