@@ -8,6 +8,8 @@
 // that request.
 
 import { ownerCodes } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -75,6 +77,7 @@ export function timeOfFlow(trace: Trace, allParts: readonly FlowPart[]): FlowTim
 class FlowSums extends ActivitySums {
   /** By span: the nearest spans below it in the flow. */
   readonly #children: ReadonlyMap<SpanIndex | undefined, readonly FlowPart[]>;
+  readonly #handlers = new Map<SpanIndex, readonly InnerTime[]>();
   readonly #first: SpanIndex;
   /** The activities that are being added, the outermost first. */
   readonly #entered: SpanIndex[] = [];
@@ -123,22 +126,35 @@ class FlowSums extends ActivitySums {
   protected override innerTimesOf(own: ActivityWait): readonly InnerTime[] {
     const { trace } = this;
     const { span, wait, label, occurrence } = own;
-    const timeOf = (inner: SpanIndex): InnerTime => ({
-      span: inner,
-      label,
-      fromNs: trace.spans.startNs.at(inner),
-      toNs: endOfActivity(trace, inner),
-    });
     const call = wait < 0 ? null : callThatEnded(trace, wait);
-    if (call !== null) return [timeOf(call.span)];
+    if (call !== null) return [this.#timeOf(call.span, label)];
     if (wait >= 0 && !unnamedKinds.has(label.kind)) return [];
 
-    const children = (this.#children.get(span) ?? []).map(({ item }) => timeOf(item.index));
-    const below = children.filter((child) => !startsOf(trace).has(child.span));
+    const below = this.#handlersBelow(span);
     // A recorded wait was not for a handler that has outlasted it.
-    const awaited = wait < 0 ? below : below.filter(({ toNs }) => toNs <= (trace.waits.endNs.at(wait) || occurrence.toNs));
+    const waitEndNs = wait < 0 ? Number.POSITIVE_INFINITY : trace.waits.endNs.at(wait) || occurrence.toNs;
+    // Each wait of a test can have thousands of jobs below it, and only those that overlap it matter.
+    const started = below.slice(
+      0,
+      countBefore(below.length, (at) => below[at].fromNs < occurrence.toNs),
+    );
+    const awaited = started.filter(({ toNs }) => toNs > occurrence.fromNs && toNs <= waitEndNs);
     const calls = super.innerTimesOf(wait < 0 ? { ...own, label: this.#label('unseen', '') } : own);
     return awaited.length === 0 ? calls : [...calls, ...awaited].sort((a, b) => a.fromNs - b.fromNs);
+  }
+
+  /** The children of an activity that it has not called, in the order of their starts. Each is added with its own labels. */
+  #handlersBelow(span: SpanIndex): readonly InnerTime[] {
+    return entryOf(this.#handlers, span, () =>
+      (this.#children.get(span) ?? [])
+        .filter(({ item }) => !startsOf(this.trace).has(item.index))
+        .map(({ item }) => this.#timeOf(item.index, this.#label('unseen', '')))
+        .sort((a, b) => a.fromNs - b.fromNs),
+    );
+  }
+
+  #timeOf(span: SpanIndex, label: PartLabel): InnerTime {
+    return { span, label, fromNs: this.trace.spans.startNs.at(span), toNs: endOfActivity(this.trace, span) };
   }
 
   protected override addInnerTime(inner: InnerTime, occurrence: Occurrence): void {
