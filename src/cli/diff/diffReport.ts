@@ -5,6 +5,7 @@ import type { OperationFigures } from '../../analysis/diff/compareOperations.ts'
 import type { Difference, RunName } from '../../analysis/diff/difference.ts';
 import { loadForComparison } from '../../host/traces/loadTrace.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
+import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { isTraceOfSearch } from '../../ownFiles/ownNames.ts';
 import type { ComparisonReport, OperationRow } from '../../protocol/comparison.ts';
@@ -50,8 +51,13 @@ export interface Diff {
 }
 
 /** @throws the errors of {@link loadForComparison} */
-export function createDiff(pathA: string, pathB: string, ignoredRules: readonly string[] = []): Diff {
-  const load = (path: string) => ({ ...loadForComparison(path), isOfSearch: isTraceOfSearch(path) });
+export function createDiff(
+  pathA: string,
+  pathB: string,
+  ignoredRules: readonly string[] = [],
+  beforeReplay?: (part: RecordedRun) => void,
+): Diff {
+  const load = (path: string) => ({ ...loadForComparison(path, beforeReplay), isOfSearch: isTraceOfSearch(path) });
   const runs = { A: load(pathA), B: load(pathB) };
   const comparison = describeComparison(runs, ignoredRules);
   const reportDifference = (difference: Difference): ReportedDifference => ({

@@ -2,6 +2,7 @@
 
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
+import { startWorkOn } from '../../host/system/shortWork.ts';
 import { locateTrace } from '../arguments/traceArgument.ts';
 import { createDiff, type Diff } from '../diff/diffReport.ts';
 import { diffLines, diffMarkdown } from '../diff/diffText.ts';
@@ -16,7 +17,7 @@ export const diffSubcommand: Subcommand = { help: diffHelp, options: { json: 'fl
 function diff({ positionals, flags }: ParsedOptions): void {
   if (positionals.length !== 2) throw new UsageError(`expected two traces, found ${positionals.length}`);
   if (flags.size > 1) throw new UsageError('expected one format, found --json --markdown');
-  const result = createDiff(locateTrace(positionals[0]!), locateTrace(positionals[1]!));
+  const result = createDiff(locateTrace(positionals[0]!), locateTrace(positionals[1]!), [], startWorkOn);
   process.stdout.write(`${format(result, flags)}\n`);
   if (result.report.diverged) process.exitCode = exitCodes.diverged;
 }

@@ -1,6 +1,7 @@
 // `trace-concurrency flows`: follows each request, job or test through all that it has caused.
 
 import { UsageError } from '../../host/options/usageError.ts';
+import { startWorkOn } from '../../host/system/shortWork.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
@@ -41,7 +42,7 @@ export const flowsSubcommand: Subcommand = {
     const match = values.get('match');
     if (match === '') throw new UsageError('--match: expected a part of a name or of a printed line, found nothing');
     const path = traceArgument(positionals);
-    const { trace, damage } = loadTrace(path, (run) => endOfRun(run, maxLoadedRecords));
+    const { trace, damage } = loadTrace(path, (run) => startWorkOn(endOfRun(run, maxLoadedRecords)));
     warnOfDamage(path, damage);
     warnOfExcerpt(path, trace.header);
     const flows = findFlows(trace, match);

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
+import { startWorkOn } from '../../host/system/shortWork.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
@@ -33,7 +34,7 @@ export const historySubcommand: Subcommand = {
     const named = traceArgument(positionals.slice(0, -1));
     const path = isProcessId(named) ? runArgument([named]).folder : named;
     const run = readRunUntilNow(path);
-    const trace = replayRun(path, endOfRun(run, maxLoadedRecords));
+    const trace = replayRun(path, startWorkOn(endOfRun(run, maxLoadedRecords)));
     const report = reportHistory(trace, positionals.at(-1)!);
     warnOfDamage(path, run.damage);
     warnOfExcerpt(path, trace.header);

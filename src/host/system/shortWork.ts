@@ -26,5 +26,16 @@ export function asShortWork<Result>(work: () => Result): Result {
 
 /** Runs an analysis of `run` as short work, unless the run is very large. */
 export function asWorkOn<Result>(run: RecordedRun, work: () => Result): Result {
-  return countRecords(run) <= maxShortRecords ? asShortWork(work) : work();
+  return isShort(run) ? asShortWork(work) : work();
+}
+
+/** As {@link asWorkOn}, for all that the command still does. Returns `run`. */
+export function startWorkOn(run: RecordedRun): RecordedRun {
+  if (!isShort(run)) restoreV8(['withoutTurbofan']);
+  else if (hasMaglev()) changeV8('withoutTurbofan');
+  return run;
+}
+
+function isShort(run: RecordedRun): boolean {
+  return countRecords(run) <= maxShortRecords;
 }

@@ -38,9 +38,10 @@ export function loadTrace(path: string, choosePart: ChoosePart = (run) => run): 
 }
 
 /** Like {@link loadTrace}, but leaves memory for a second trace. Of a long run, loads the first part, because runs are aligned from their start. */
-export function loadForComparison(path: string): OpenedTrace {
+export function loadForComparison(path: string, beforeReplay?: (part: RecordedRun) => void): OpenedTrace {
   const whole = readRecordedRun(path);
   const run = excerptOf(whole, divideRun(whole, maxLoadedRecords / 2)[0]!);
+  beforeReplay?.(run);
   // Two smaller traces need no more memory than two packed ones of the largest size, and are faster to read.
   const compacts = countRecords(run) > maxLoadedRecords / 4 || 'if dense';
   return { trace: replayRun(path, run, compacts), damage: run.damage };
