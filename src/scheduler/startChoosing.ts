@@ -8,6 +8,7 @@ import type { Internals } from './internals.ts';
 import { type ChoosingParts, ChosenOrder } from './loop/chooseOrder.ts';
 import type { Order } from './loop/decision.ts';
 import type { Operation } from './operations.ts';
+import { watchRealClocks } from './otherClocks/realClocks.ts';
 import type { Sites } from './sites.ts';
 import type { Resources } from './sources/resources.ts';
 
@@ -47,6 +48,7 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
   });
   accesses.onFirstCode.push(() => ofLoader.size > 0 && !order.isGivenUp && time.resumeSkipping());
   watchClocks(surroundings);
+  watchRealClocks(surroundings.internals, () => accesses.noteReading());
   watchLastMatch(surroundings);
   intercept(Math, 'random', (random) => {
     accesses.noteDraw();

@@ -55,6 +55,11 @@ export class PrintedTimes {
   }
 }
 
+/** Whether the program has replaced `write` of a standard stream, and so can read what it prints. */
+export function isOutputCaptured(): boolean {
+  return Object.hasOwn(process.stdout, 'write') || Object.hasOwn(process.stderr, 'write');
+}
+
 /** As the console and a template show it. */
 function textsOfDate(date: Date): readonly string[] {
   return Number.isNaN(date.getTime()) ? [] : [date.toISOString(), date.toString()];

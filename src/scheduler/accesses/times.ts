@@ -10,10 +10,11 @@
 import { types } from 'node:util';
 import { attempt } from '../../model/attempt.ts';
 import { DerivedValues, listDurations, type ValueRow } from './derivedValues.ts';
+import { FileTimeReads } from './fileTimeReads.ts';
 import type { Call, Frame } from './frames.ts';
 import type { Heap } from './heap.ts';
 import type { Platform } from './platform.ts';
-import { PrintedTimes } from './printedTimes.ts';
+import { isOutputCaptured, PrintedTimes } from './printedTimes.ts';
 import type { TimeBuiltIns } from './timeBuiltIns.ts';
 import { TimeFields } from './timeFields.ts';
 
@@ -21,6 +22,7 @@ const targetRoles: ReadonlySet<string> = new Set(['declaration', 'parameter', 'i
 
 export class Times {
   readonly printed: PrintedTimes = new PrintedTimes();
+  readonly ofFiles: FileTimeReads = new FileTimeReads();
   readonly #onDependence: (origin: string) => void;
   readonly #builtIns: TimeBuiltIns;
   readonly #durations = listDurations();
@@ -46,7 +48,7 @@ export class Times {
 
   /** Call this for each reading by the program. `call` is the running call of a function without probes. */
   noteReading(call: Call | undefined, origin: string): void {
-    if (this.#builtIns.stopwatches.has(call?.callee)) return;
+    if (this.#builtIns.stopwatches.has(call?.callee) && !isOutputCaptured()) return;
     const isAnnounced = call !== undefined && this.isClock(call.callee) && !this.#readingCalls.has(call);
     if (!isAnnounced || this.#hasGap) return this.#onDependence(origin);
     this.#readingCalls.add(call);
@@ -77,6 +79,8 @@ export class Times {
 
   noteValue(row: ValueRow): void {
     this.#fields.noteHolder(row);
+    const fileReader = this.ofFiles.findReader(row);
+    if (fileReader !== undefined) this.#onDependence(fileReader);
     if (this.#origins.size === 0) return;
     const unseen = this.#derived.findUnseenParameter(row) ?? this.#findExported(row);
     if (unseen !== undefined) this.#onDependence(unseen);
@@ -109,7 +113,7 @@ export class Times {
     if (this.#durations.get(call.callee) === position) return true;
     if (!this.#builtIns.printers.has(call.callee)) return this.#passToConversion(call, time, origin);
     this.printed.notePrinted(call, [time]);
-    return true;
+    return !isOutputCaptured();
   }
 
   #passToConversion(call: Call, time: unknown, origin: string): boolean {
@@ -132,7 +136,9 @@ export class Times {
     if (callee === this.#builtIns.stringify && !hasReplacer) return this.#noteStringified(call, value);
     this.#fields.noteOpaqueUse(handed, callee === undefined);
     if (!this.#builtIns.printers.has(callee)) return;
-    const times = this.#fields.listWithin(value).map((each) => each.value);
+    const stored = this.#fields.listWithin(value);
+    if (stored.length > 0 && isOutputCaptured()) for (const { origin } of stored) this.#onDependence(origin);
+    const times = stored.map((each) => each.value);
     this.printed.notePrinted(call, times);
   }
 

@@ -216,6 +216,7 @@ export class Accesses {
         intercept(owner, name, (call, self, args) => {
           // An open folder has a position.
           if (owner !== files) this.#run.footprints.accessWorld('folders', true);
+          if (this.hasCodeRun && /^[fl]?stat$/.test(name)) this.#run.times.ofFiles.hasStats = true;
           this.#noteFileCall(owner === files ? name : 'folder', args);
           const result = Reflect.apply(call, self, args);
           if (owner === files && /^open(?:FileHandle)?$/.test(name))

@@ -81,7 +81,7 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const files = simulateDisk(world, logLimit);
   replaceRequestTimeouts(internals, () => time.nowMs);
   replaceSqliteDates(internals, () => wallClock.now());
-  watchRealClocks(internals, logLimit);
+  watchRealClocks(internals, (name) => logLimit('realClock', name));
   new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
   const channel = adoptParent(internals, resources);

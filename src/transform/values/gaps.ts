@@ -25,11 +25,13 @@ export function markGaps(regions: ReadonlyMap<Node, Region>, { tree, lines }: Wa
     if (path.isErased) continue;
     for (const child of childrenOf(path)) open.push(child);
     const readsField = isFieldRead(path);
-    if (!readsField && (!usesOfState.has(path.type) || !needsSpot(path))) continue;
+    const callsSetter = usesPrivateSetter(path);
+    if (!readsField && !callsSetter && (!usesOfState.has(path.type) || !needsSpot(path))) continue;
     const owner = closest(path, (node) => regions.has(node) || isFunction(node))?.node;
     const region = owner && regions.get(owner);
     if (region === undefined) continue;
-    if (readsField) markUnseenKey(path.node as NodeOf<'MemberExpression'>, region);
+    if (callsSetter) addUnseenKey(anyKey, region);
+    else if (readsField) markUnseenKey(path.node as NodeOf<'MemberExpression'>, region);
     else if (!hasSpot(path, region)) markGap(path, region, lines.lineAt(path.node.start));
   }
 }
@@ -70,10 +72,21 @@ function isFieldRead(path: IndexedPath): boolean {
   return !is(outer, 'AssignmentExpression') || outer.operator !== '=' || outer.left !== node;
 }
 
-function markUnseenKey(member: NodeOf<'MemberExpression'>, { spots, spotsByNode }: Region): void {
-  if (spotsByNode.has(member)) return;
+function markUnseenKey(member: NodeOf<'MemberExpression'>, region: Region): void {
+  if (!region.spotsByNode.has(member)) addUnseenKey(literalKey(member.property, member.computed) ?? anyKey, region);
+}
+
+function addUnseenKey(key: string, { spots }: Region): void {
   const start = spots[0]!;
-  start.unseenKeys = [...new Set(start.unseenKeys).add(literalKey(member.property, member.computed) ?? anyKey)];
+  start.unseenKeys = [...new Set(start.unseenKeys).add(key)];
+}
+
+/** Such an assignment looks as if it only stored its value, and the object does not show the setter. */
+function usesPrivateSetter({ node, parent }: IndexedPath): boolean {
+  if (node.type !== 'PrivateName' || !is(parent!.node, 'MemberExpression')) return false;
+  const isSetter = (member: Node): boolean =>
+    is(member, 'ClassPrivateMethod') && member.kind === 'set' && keyOf(member.key!) === keyOf(node);
+  return closest(parent, (each) => is(each, 'ClassBody') && each.body.some(isSetter)) !== undefined;
 }
 
 function needsSpot(path: IndexedPath): boolean {

@@ -55,7 +55,7 @@ it('finds a lost update that needs a long sleep to end first, and replays each o
   expect({ code, outcomes, isComplete: report.isComplete }).toEqual({ code: 1, outcomes: ['1: failed', '0: passed'], isComplete: true });
 
   for (const { schedule, output } of report.outcomes) {
-    expect(JSON.parse(readFileSync(schedule, 'utf8')).version).toBe(10);
+    expect(JSON.parse(readFileSync(schedule, 'utf8')).version).toBe(11);
     const { stdout, stderr } = await launchHere(cwd, ['replay', schedule]);
     expect([stdout.split('\n')[0], stderr]).toEqual([output[0], expect.stringContaining('in the same order')]);
   }

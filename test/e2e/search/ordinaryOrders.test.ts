@@ -87,6 +87,11 @@ it.each([
   ['code that is not understood can read it', 'const a = {}; const view = new Proxy(a, {}); a.at = Date.now(); JSON.stringify(view);'],
   ['no code of the program calls the clock', 'Promise.resolve().then(Date.now);'],
   ['a spy of node:test reads it', "require('node:test').mock.method(Date, 'now'); Date.now() > 5;"],
+  ['a private setter gets it', 'class A { set #at(time) { time > 5; } touch() { this.#at = Date.now(); } } new A().touch();'],
+  ['the program captures its output', 'process.stdout.write = () => true; console.log(Date.now());'],
+  ['it is that of an event', "new Event('a').timeStamp > 5;"],
+  ['it is that of a file', "const fs = require('node:fs'); fs.statSync(__filename).mtimeMs > 5;"],
+  ['a pattern takes that of a file', "const fs = require('node:fs'); const { mtime } = fs.statSync(__filename);"],
   ['another file imports it', "const { start } = require('./start.mjs'); start > 5;"],
   ['another file requires it', "const { start } = require('./start.cjs'); start > 5;"],
 ])('doubts a time if %s', async (_, source) => {
