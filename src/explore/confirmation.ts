@@ -29,7 +29,7 @@ export async function confirmFailure(failing: Run, passing: Run, repeater: Repea
   const repetitions: Run[] = [];
   let hasDivergedReplay = false;
   while (repetitions.length < verifications) {
-    // The first replays are like those of the user, with the lines of the original sources. Of the others, only the outcomes count.
+    // The first replays use source maps, as the user's replays do. Later replays only have to repeat the outcome.
     const isFirst = repetitions.length === 0;
     const { run, isReplay } = await repeat(failing, repeater, isFirst);
     hasDivergedReplay ||= !isReplay;

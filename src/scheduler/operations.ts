@@ -28,7 +28,7 @@ export interface Operation {
   userBuffer?: Uint8Array | undefined;
   /** Of a stream: gets its bytes when they arrive, which is before their step. */
   onBytes?: (bytes: Uint8Array) => void;
-  /** Of a connection to a database. */
+  /** Where the answers end, if this is a connection to a database. */
   answers?: AnswerEnds;
   /** Of a file operation that is called with a path. */
   path?: string;

@@ -110,7 +110,7 @@ function passingOrderIn(path: string): Promise<PassingOrder | null> {
   });
 }
 
-/** A trace with another order or result would show what did not happen, so it is deleted, as is that of a canceled run. */
+/** Deletes the trace if the replay was canceled or had another order or result, because it would show what did not happen. */
 async function recordIfSame(
   { command, usualErrors, signal, timeLimit }: Recorder,
   run: Run,

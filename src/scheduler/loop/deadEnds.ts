@@ -18,7 +18,7 @@ import { operationIdOf } from './timers.ts';
 interface DeadEndsParts extends LoopParts {
   readonly internals: Internals;
   readonly resources: Resources;
-  /** Of the run. */
+  /** The folder of the run. */
   readonly folder: string;
 }
 
