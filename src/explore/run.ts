@@ -44,6 +44,9 @@ export const errorLine: RegExp =
 export const failedTestLine: RegExp = /^(✖|not ok|FAIL(?= .* > )|×|●|\d+\)) /;
 /** The numbers of tests in Mocha, Jest, Vitest and node:test. */
 const summaryLine = /^(\d+ passing|Tests:? +\d+ (passed|skipped|todo)|[ℹ#] pass \d+$)/;
+/** What Node.js prints in a replay with `--debug`. */
+const inspectorLine =
+  /^(Debugger (listening|ending) on ws:|Debugger attached\.$|For help, see: https:|Waiting for the debugger to disconnect)/;
 const maxErrorLength = 200;
 const maxDiffLines = 20;
 
@@ -97,9 +100,14 @@ function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure
 
   const kinds = [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   const message = error ?? test;
-  // Without a message, only the output tells two failures apart. The order of its lines can be a matter of chance.
-  const telling = message === undefined ? lines.map(withoutVolatileWords).sort() : [withoutVolatileWords(message)];
-  return { error: shown, signature: [ending, ...kinds].join('\n'), details: checksumOf(telling.join('\n')) };
+  const telling = message === undefined ? tellingOutput(lines) : withoutVolatileWords(message);
+  return { error: shown, signature: [ending, ...kinds].join('\n'), details: checksumOf(telling) };
+}
+
+/** Without a message, only the program's output tells two failures apart. The order of its lines can be a matter of chance. */
+function tellingOutput(lines: readonly string[]): string {
+  const own = lines.filter((line) => !inspectorLine.test(line));
+  return own.map(withoutVolatileWords).sort().join('\n');
 }
 
 /** Keeps counts, but removes the other words with digits, such as ids and ports, and also durations and paths. */

@@ -25,15 +25,20 @@ export function describeReplay(file: ScheduleFile, run: Run, servers: readonly O
   const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
   const commands = keptTurns > 1 ? [describeKeptTurns(keptTurns, run)] : [];
   const lines = [outcome, ...commands, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
+  if (!isSame && hasRecordedSignature(file, run)) lines.push('It ended in the same way as the recording, but its output is different.');
   if (file.usesRealServer)
     lines.push('The replay is not exact: it has the real date, because the clock of a real server cannot be set back.');
   if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
   return lines.map(printable).join('\n');
 }
 
-function isRecordedFailure({ failure: { signature, details } }: ScheduleFile, { failure }: Run): boolean {
-  if (failure === null || !isSavedAs(signature, failure.signature)) return false;
-  return details === undefined || details === failure.details;
+function hasRecordedSignature(file: ScheduleFile, { failure }: Run): boolean {
+  return failure !== null && isSavedAs(file.failure.signature, failure.signature);
+}
+
+function isRecordedFailure(file: ScheduleFile, run: Run): boolean {
+  const { details } = file.failure;
+  return hasRecordedSignature(file, run) && (details === undefined || details === run.failure!.details);
 }
 
 function describeKeptTurns(count: number, { schedule }: Run): string {

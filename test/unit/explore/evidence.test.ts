@@ -48,7 +48,9 @@ it('a replay has diverged if the commands of two threads have changed places', (
 
 it('a replay calls a failure with other details another one, and says that it has the real date', () => {
   const file = { ...schedule, failure: failureToSave(runWith('3 mails')) };
-  expect(describeReplay(file, runWith('0 mails'), [{ address: 'db' }])).toMatch(/^Another failure.*not exact: it has the real date/s);
+  expect(describeReplay(file, runWith('0 mails'), [{ address: 'db' }])).toMatch(
+    /^Another failure.*output is different.*not exact: it has the real date/s,
+  );
 });
 
 /** `stat` fails the run if a timer overtakes it. The time is up after `maxRuns` runs of any kind. */
