@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync, createGzip } from 'node:zlib';
 import { describeSystemError, HostError } from '../../host/errors.ts';
+import { asWorkOn } from '../../host/system/shortWork.ts';
 import { packRun } from '../../host/traces/packRun.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { endOfRun } from '../../model/trace/excerpt.ts';
@@ -20,7 +21,8 @@ const maxRecords = 50_000_000;
 /** Yields the page at `template` with a trace; of a very long run, with its end. For errors, see {@link htmlParts} and {@link packRun}. */
 export function standalonePage(template: string, run: RecordedRun): AsyncGenerator<Uint8Array, void> {
   const end = endOfRun(run, maxRecords);
-  return htmlParts(template, packRun(end), firstFrameElements(end) + storyElementOf(end));
+  const elements = asWorkOn(end, () => firstFrameElements(end) + storyElementOf(end));
+  return htmlParts(template, packRun(end), elements);
 }
 
 /**

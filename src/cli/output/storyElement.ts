@@ -1,7 +1,6 @@
 // The element with which an exported page shows its findings at once. The page has its trace, its language and its code in one file, so
 // this story can't meet another one of those.
 
-import { asShortWork } from '../../host/system/shortWork.ts';
 import { attempt } from '../../model/attempt.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { storyElement } from '../../protocol/pageElements.ts';
@@ -16,7 +15,7 @@ const maxBytes = 500_000;
 /** Empty if the story can't be computed. The page then waits for its worker, which also reports what is wrong. */
 export function storyElementOf(run: RecordedRun): string {
   if (countRecords(run) > maxRecords) return '';
-  const json = attempt(() => asShortWork(() => stringifyStory(openAtOnce(run).analysis.story.ofRun)));
+  const json = attempt(() => stringifyStory(openAtOnce(run).analysis.story.ofRun));
   // The page gets a damaged run without its damaged frames, and so with other indexes.
   return json === undefined || run.damage !== null || Buffer.byteLength(json) > maxBytes ? '' : storyElement(json);
 }

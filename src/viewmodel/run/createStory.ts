@@ -6,6 +6,7 @@ import type { Finding } from '../../analysis/findings/finding.ts';
 import { findLongWaits } from '../../analysis/hangs/longWaits.ts';
 import { isServer } from '../../analysis/path/endsArbitrarily.ts';
 import { needsProfile } from '../../analysis/path/needsProfile.ts';
+import type { StepList } from '../../analysis/path/stepList.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { findExercisedFunctions } from '../../analysis/workload/exercisedFunctions.ts';
 import { partStates } from '../../analysis/workload/partLabels.ts';
@@ -107,7 +108,7 @@ export function* createStory(
   const left = leftListOf(trace, null, findings);
   yield;
   const meanwhile = listMeanwhile(trace);
-  const next = nextStepOf(trace, findings);
+  const next = nextStepOf(trace, findings, time.path);
   yield;
   const failure = describeUnexplainedFailure(trace);
   // The last line of an error report is a fragment of it, and the findings say more.
@@ -142,12 +143,12 @@ export function* createStory(
   return { ofRun, ofRange };
 }
 
-function nextStepOf(trace: Trace, findings: readonly Finding[]): NextStep | null {
+function nextStepOf(trace: Trace, findings: readonly Finding[], path: StepList): NextStep | null {
   const { isRunning, merged, command } = trace.header;
   // With values, the view has its own questions.
   if (isRunning || merged !== undefined || trace.values !== undefined) return null;
   const hasGrowingMemory = describeMemoryGrowth(trace) !== null;
-  return chooseNextStep(trace, { findings, hasUnnamedTime: needsProfile(trace), hasGrowingMemory, canExplore: command.length > 0 });
+  return chooseNextStep(trace, { findings, hasUnnamedTime: needsProfile(trace, path), hasGrowingMemory, canExplore: command.length > 0 });
 }
 
 function repeatsError(output: string, error: string | null): boolean {
