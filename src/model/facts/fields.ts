@@ -85,6 +85,15 @@ export class Fields {
     return into;
   }
 
+  /** Whether {@link decode} gives a name for each field whose type is a list of names. */
+  knowsNames(stored: readonly StoredValue[]): boolean {
+    for (let at = 0; at < this.types.length; at++) {
+      const type = this.types[at]!;
+      if (typeof type !== 'string' && type[numberOf(stored[at]) - 1] === undefined) return false;
+    }
+    return true;
+  }
+
   /** Adds only the fields that are set. */
   decodeSparse(stored: readonly StoredValue[], ids: Ids, into: object = {}): object {
     const fields = into as Record<string, unknown>;

@@ -84,11 +84,12 @@ function addUnmatchedSide(side: StreamSide, reason: UnmatchedReason, messages: M
   const conversation = new Conversation(side, null);
   const [sent, received] = [conversation.from(side), conversation.from(null)];
   const [write, read] = [new Pieces(side, 'out'), new Pieces(side, 'in')];
+  const peers = new Map(side.threadEndpoints.map((endpoint) => [endpoint, describePeer(endpoint)]));
   while (write.next())
-    messages.sent(write.endpoint, write.row, reason, factsOf(write, nameOfPiece(write, sent), describePeer(write.endpoint)));
+    messages.sent(write.endpoint, write.row, reason, factsOf(write, nameOfPiece(write, sent), peers.get(write.endpoint)!));
   while (read.next()) {
     const { endpoint, row, start, end } = read;
-    messages.received(endpoint, row, reason, factsOf(read, received.within(endpoint, start, end), describePeer(endpoint)));
+    messages.received(endpoint, row, reason, factsOf(read, received.within(endpoint, start, end), peers.get(endpoint)!));
   }
 }
 

@@ -17,13 +17,14 @@ export function decodeObservation(
   const kind = observationKinds[code];
   const task = thread.stack.task < 0 ? thread.root : thread.stack.task;
   if (kind === undefined || task < 0) return null;
-  const observation = observationTypes[kind].fields.decode(values, ids, {
+  const { fields } = observationTypes[kind];
+  const observation = fields.decode(values, ids, {
     kind,
     timeNs: thread.nowNs,
     task,
     source: ids.site(site),
   }) as Observation;
-  if (Object.values<unknown>(observation).includes(undefined)) return null;
+  if (!fields.knowsNames(values)) return null;
   if (observation.kind === 'signalAborted')
     return { ...observation, isForCall: thread.tasks.kind[thread.promises.owner[observation.promise]] === taskCode['async function'] };
   // In `limit(() => load(page))`, the job is the call of `load`.

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { type ChosenJob, chosenJobsOf } from '../../../analysis/attempts/injections.ts';
 import { HostError } from '../../../host/errors.ts';
 import type { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
+import { startWorkOn } from '../../../host/system/shortWork.ts';
 import { replayRun } from '../../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { RetryPlan } from '../../../model/schedule/retries.ts';
@@ -57,7 +58,7 @@ export class RetryRuns {
     if (run === null) return null;
 
     if (!existsSync(path)) throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected the trace of the run, but it could not be written`);
-    const trace = replayRun(path, endOfRun(readRecordedRun(path), maxLoadedRecords));
+    const trace = replayRun(path, startWorkOn(endOfRun(readRecordedRun(path), maxLoadedRecords)));
     return { ended: run.ended, output: run.output, path, trace, jobs: chosenJobsOf(trace) };
   }
 
