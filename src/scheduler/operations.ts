@@ -54,6 +54,7 @@ export interface RunningStep {
   readonly site: Site;
   /** How many operations it has started. */
   operationCount: number;
+  hasSent?: boolean;
 }
 
 export interface Arrival {

@@ -97,7 +97,8 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   const writes = new HeldWrites(internals);
   const connectionParts = withCommandOrder(thread, { ...parts, sites, log }, replay, recorded);
   if (recorded === undefined || recorded.turns !== undefined) scheduleCommands(writes, resources, connectionParts);
-  if (replay === undefined) watchSocketUses(resources, steps);
+  watchSocketUses(resources, steps, replay !== undefined);
+  if (contract.hasRealDates) deadEnds?.expectSends();
   // These lines name the operations of clients for servers, whose order is never chosen.
   const logsAwaitingLines = replay === undefined && contract.usesSourceMaps && contract.plan.choices === undefined;
   const restartAwaitingLines = logsAwaitingLines ? logAwaitingLines(resources, sites, log) : undefined;
@@ -111,7 +112,7 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
     log.write(['uncontrolled', name]);
     deadEnds?.noteUnseenWork();
   };
-  const ports = new Ports(operations, resources);
+  const ports = new Ports(parts, resources);
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
   const choices = isOnlyThread ? contract.plan.choices : undefined;

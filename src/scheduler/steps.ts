@@ -2,7 +2,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
-import { maxSteps, type ScheduleStep } from '../model/schedule/schedule.ts';
+import { maxSteps, type ScheduleStep, type StepId } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { crc32 } from '../model/stored/crc32.ts';
 import { countBytes, nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
@@ -30,6 +30,8 @@ export class Steps {
   /** Undefined between steps. */
   running: RunningStep | undefined;
   onStep: ((step: ScheduleStep, site: Site) => void) | undefined;
+  /** Called for the first send of a step. */
+  onSend: ((step: StepId) => void) | undefined;
   readonly #parts: StepsParts;
   #count = 0;
 
@@ -97,6 +99,16 @@ export class Steps {
     operation.usedIn = this.running.id;
     this.#parts.log.write(['touch', this.running.id, { kind: 'socket', name: (operation.client ?? operation).id }]);
     if (operation.server !== undefined) this.#parts.log.write(['touch', this.running.id, { kind: 'server', name: operation.server }]);
+  }
+
+  /** The running code writes to this stream or port. A command of a database has a step of its own instead. */
+  noteSend(channel: Operation | undefined): void {
+    const { running } = this;
+    if (running === undefined || running.hasSent || running.site.isBackground || this.#count > maxSteps) return;
+    if (channel === undefined || channel.site.isBackground || channel.answers !== undefined) return;
+    running.hasSent = true;
+    this.#parts.log.write(['sent', running.id]);
+    this.onSend?.(running.id);
   }
 
   /** A synchronous wait has returned. The running step continues. */

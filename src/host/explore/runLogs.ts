@@ -86,6 +86,7 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     delays: {} as Record<string, number>,
   };
   const turns: Record<string, Turn> = {};
+  const sendingSteps: string[] = [];
   let holdsUserBuffers = false;
   let sleepsAnyTime = false;
   // Without the last line, which is empty or incomplete.
@@ -96,6 +97,7 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     else if (line[0] === 'touch') entryOf(touches, `${name} ${line[1]}`, () => []).push(line[2]);
     else if (line[0] === 'origin') thread.origins[line[1]] = line[2];
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
+    else if (line[0] === 'sent') sendingSteps.push(line[1]);
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
     else if (line[0] === 'inTool') facts.isInTool = true;
     else if (line[0] === 'livelock') facts.livelockAt = line[1];
@@ -118,6 +120,7 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     ...(holdsUserBuffers && { holdsUserBuffers }),
     ...(sleepsAnyTime && { sleepsAnyTime }),
     ...(Object.keys(turns).length > 0 && { turns }),
+    ...(sendingSteps.length > 0 && { sendingSteps }),
   };
 }
 

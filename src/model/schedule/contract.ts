@@ -111,6 +111,7 @@ export type LogLine =
   | readonly ['touch', step: string, touch: Touch]
   | readonly ['origin', operation: string, origin: Origin]
   | readonly ['delay', id: string, ms: number]
+  | readonly ['sent', step: string]
   | readonly ['userBuffer']
   | readonly ['inTool']
   | readonly ['command', step: string, turn: Turn, facts: CommandFacts]

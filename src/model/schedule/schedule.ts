@@ -70,6 +70,8 @@ export interface ThreadSchedule {
   readonly sleepsAnyTime?: boolean;
   /** Of its steps of the kind `command`. Without them, a replay holds no command. */
   readonly turns?: Readonly<Record<StepId, Turn>>;
+  /** The steps of user code that have written to a socket, a pipe or a port. Output and commands of databases don't count. */
+  readonly sendingSteps?: readonly StepId[];
 }
 
 /** The place of a command among those of all threads. */

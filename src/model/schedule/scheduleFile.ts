@@ -98,6 +98,7 @@ const thread = shape({
   holdsUserBuffers: optional(isBoolean),
   sleepsAnyTime: optional(isBoolean),
   turns: optional(recordOf(shape({ number: isAmount, unanswered: listOf(isAmount), writtenIn: optional(isText) }))),
+  sendingSteps: optional(listOf(isText)),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
 const failure = shape({ error: isText, signature: isText, details: optional(isText) });

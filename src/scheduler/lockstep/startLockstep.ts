@@ -75,7 +75,7 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
 
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
-  const ports = new Ports(operations, resources);
+  const ports = new Ports(parts, resources);
   const world = new World({ member, start, internals, parts, resources, sites, line, link }, `${membership.pid}-${threadId}`);
   const logLimit = openLimitLog(internals, dirname(membership.socket));
   const files = simulateDisk(world, logLimit);

@@ -34,6 +34,9 @@ export class DeadEnds {
   readonly #closed = new Set<string>();
   /** Requests in the background whose callbacks have yet to run, such as a write that did not fit into the system's buffer. */
   readonly #requests = new Set<string>();
+  #sendingSteps: ReadonlySet<StepId> = new Set();
+  /** Those of them that have begun, and have not sent anything yet. */
+  readonly #dueSends = new Set<StepId>();
   #hasUnseenWork: boolean;
 
   /** Create it before the functions for files are replaced. */
@@ -56,7 +59,21 @@ export class DeadEnds {
     this.#hasUnseenWork = true;
   }
 
+  /** For a replay with a real server, whose answers may lead a step to send nothing. */
+  expectSends(): void {
+    this.#sendingSteps = new Set(this.#recorded.sendingSteps);
+    this.#parts.steps.onSend = (id) => this.#dueSends.delete(id);
+  }
+
+  /** Call it between steps. Whether one has left out its recorded send, which no unfinished write or unseen work can make up for. */
+  takeMissedSend(): boolean {
+    const isMissed = this.#dueSends.size > 0 && this.#requests.size === 0 && !this.#hasUnseenWork;
+    this.#dueSends.clear();
+    return isMissed;
+  }
+
   noteStep({ id, kind }: ScheduleStep): void {
+    if (this.#sendingSteps.has(id)) this.#dueSends.add(id);
     this.#requests.delete(operationIdOf(id));
     if (kind === 'close') this.#closed.add(operationIdOf(id));
   }

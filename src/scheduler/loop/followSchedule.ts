@@ -61,6 +61,7 @@ export class Replay implements Order {
   }
 
   decide(hasWaited: boolean): Decision {
+    if (this.#deadEnds.takeMissedSend()) this.#diverge();
     const candidates = this.#candidates();
     if (candidates.length === 0) return this.#afterwards.decide(hasWaited);
     const { operations, timers } = this.#parts;
@@ -107,7 +108,7 @@ export class Replay implements Order {
     this.#deadEnds.announceDivergence();
   }
 
-  /** The last resort, for a peer that has not sent what it did in the recording. */
+  /** The last resort, for a server that does not answer, or a step that no fact rules out. */
   #isOverdue({ atMs }: ScheduleStep): boolean {
     if (this.#parts.time.isSkipping) return this.#waitedMs() > localTimeoutMs;
     const recordedWaitMs = atMs - (this.#recorded.steps[this.#position - 1]?.atMs ?? 0);

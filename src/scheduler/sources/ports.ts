@@ -4,6 +4,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { isMainThread, MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import { intercept } from '../../tracer/base/patch.ts';
+import type { LoopParts } from '../loop/phases.ts';
 import type { Operation, Operations } from '../operations.ts';
 import type { Resources } from './resources.ts';
 
@@ -17,7 +18,7 @@ export class Ports {
   #workerPorts: Operation[] | undefined;
   #lastPort: { readonly port: object; readonly asyncId: number } | undefined;
 
-  constructor(operations: Operations, resources: Resources) {
+  constructor({ operations, steps }: Pick<LoopParts, 'operations' | 'steps'>, resources: Resources) {
     this.#operations = operations;
     this.#resources = resources;
     resources.onCreate((resource, { type, operation }, asyncId) => {
@@ -33,6 +34,7 @@ export class Ports {
       return this.#takeHeld(args[0]) ?? Reflect.apply(receive, self, args);
     });
     intercept(MessagePort.prototype, 'postMessage', (post, self, args) => {
+      steps.noteSend(resources.get(self)?.operation);
       const transferred = Array.isArray(args[1]) ? args[1] : (args[1] as { readonly transfer?: unknown } | undefined)?.transfer;
       if (Array.isArray(transferred)) for (const port of transferred) this.#giveBack(port);
       return Reflect.apply(post, self, args);

@@ -12,6 +12,7 @@ interface Address {
 }
 
 interface StreamHandle {
+  readonly fd?: number;
   readonly reading?: boolean;
   readonly bytesRead?: number;
   readonly bytesWritten?: number;
@@ -132,20 +133,26 @@ export class Sockets {
   }
 }
 
-/** Tells `steps` when a stream is written, ended or closed. */
-export function watchSocketUses(resources: Resources, steps: Steps): void {
+/** Tells `steps` when a stream is written, ended or closed. A replay only logs its sends. */
+export function watchSocketUses(resources: Resources, steps: Steps, isReplay: boolean): void {
   const watched = new Set<object>();
   resources.onCreate((created, { traits }) => {
     if (traits.kind !== 'data') return;
     for (let owner = Object.getPrototypeOf(created); owner !== null && !watched.has(owner); owner = Object.getPrototypeOf(owner)) {
       watched.add(owner);
       for (const name of Object.keys(owner).filter((key) => usesStream.test(key)))
-        intercept(owner, name, (use, handle, args) => {
-          steps.touchSocket(resources.get(handle)?.operation);
+        intercept<StreamHandle>(owner, name, (use, handle, args) => {
+          const stream = resources.get(handle)?.operation;
+          if (!isReplay) steps.touchSocket(stream);
+          if (name.startsWith('write') && !isOutput(handle)) steps.noteSend(stream);
           return Reflect.apply(use, handle, args);
         });
     }
   });
+}
+
+function isOutput({ fd }: StreamHandle): boolean {
+  return fd === 1 || fd === 2;
 }
 
 function portOf(handle: StreamHandle): number | undefined {

@@ -92,6 +92,17 @@ it.each([
     'another process has diverged',
     `${waitForChild}\nif (await ask() == 'job') await sleep(1), process.send(1);\nelse await once(process, 'disconnect');`,
   ],
+  [
+    'a process does not send its message',
+    `${waitForChild}\nif (await ask() == 'job') process.send(1);\nawait once(process, 'disconnect');`,
+  ],
+  [
+    'a worker does not send its message',
+    `const { Worker, parentPort } = await import('node:worker_threads');
+    if (!parentPort) await Promise.race([once(new Worker(process.argv[1]), 'message'), sleep(3000)]), process.exit();
+    if (await ask() == 'job') parentPort.postMessage(1);
+    await once(parentPort, 'message');`,
+  ],
 ])('a replay stops following its schedule without a timeout if %s', (_, code) =>
   withServer(
     (run) => [run === 0 ? '+job\r\n' : '+none\r\n'],
