@@ -130,6 +130,7 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   const fileTimes = new FileTimes(internals, () => wallClock.now());
   const ownFolders = contract.folders?.own ?? [];
   const accesses = choices && new Accesses(internals, { operations, sites, lookup, root: contract.root, ownFolders, log, logLimit });
+  if (accesses !== undefined) fileTimes.onTimes = (timesMs) => accesses.noteFileTimes(timesMs);
   const hasChosenOrder = choices !== undefined || recorded?.sleepsAnyTime === true;
   new ThreadPool(internals, parts, resources, hasChosenOrder ? new WholeFiles(operations, recorded) : undefined).install();
   if (hasChosenOrder) replaceSqliteDates(internals, () => clocks.readDate());

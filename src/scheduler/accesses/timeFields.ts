@@ -148,7 +148,7 @@ export class TimeFields {
 }
 
 /** The key of the field from which a spot may have its value. */
-function keyReadBy({ role, key, memberKey, use }: ConsumedSpot): string | undefined {
+export function keyReadBy({ role, key, memberKey, use }: ConsumedSpot): string | undefined {
   if (role === 'field') return key || anyKey;
   // A pattern can also assign to a field, and an import can be a field of `module.exports`.
   if (role === 'setField' || role === 'import') return anyKey;

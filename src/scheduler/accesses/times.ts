@@ -48,12 +48,17 @@ export class Times {
 
   /** Call this for each reading by the program. `call` is the running call of a function without probes. */
   noteReading(call: Call | undefined, origin: string): void {
-    if (this.#builtIns.stopwatches.has(call?.callee) && !isOutputCaptured()) return;
+    if (this.#builtIns.stopwatches.has(call?.callee) && this.#printsStopwatches()) return;
     const isAnnounced = call !== undefined && this.isClock(call.callee) && !this.#readingCalls.has(call);
     if (!isAnnounced || this.#hasGap) return this.#onDependence(origin);
     this.#readingCalls.add(call);
     this.#origins.add(origin);
     if (!this.#derived.passToSpot(call.caller, call.facts.result, origin)) this.#onDependence(origin);
+  }
+
+  /** Node.js prints them with the current `console.log`. */
+  #printsStopwatches(): boolean {
+    return this.#builtIns.printers.has(Reflect.getOwnPropertyDescriptor(console, 'log')?.value) && !isOutputCaptured();
   }
 
   /** Call this when code runs whose reads are not all seen. */

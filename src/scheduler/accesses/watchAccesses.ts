@@ -139,6 +139,11 @@ export class Accesses {
     for (const part of parts) this.#platform.set(part, 'usesDatabase');
   }
 
+  /** Call this with the times in each result of `stat`. */
+  noteFileTimes(timesMs: readonly number[]): void {
+    if (this.hasCodeRun) this.#run.times.ofFiles.noteTimes(timesMs);
+  }
+
   noteDraw(): void {
     this.#run.chance.noteDraw();
   }
@@ -216,7 +221,6 @@ export class Accesses {
         intercept(owner, name, (call, self, args) => {
           // An open folder has a position.
           if (owner !== files) this.#run.footprints.accessWorld('folders', true);
-          if (this.hasCodeRun && /^[fl]?stat$/.test(name)) this.#run.times.ofFiles.hasStats = true;
           this.#noteFileCall(owner === files ? name : 'folder', args);
           const result = Reflect.apply(call, self, args);
           if (owner === files && /^open(?:FileHandle)?$/.test(name))

@@ -7,7 +7,7 @@ import type { Internals, Methods } from '../internals.ts';
 type Stats = Float64Array | BigInt64Array;
 
 /** Positions in the result of the native `stat`. Each time is followed by its nanoseconds. */
-const fields = { inode: 7, modified: 12, changed: 14, created: 16 } as const;
+const fields = { inode: 7, accessed: 10, modified: 12, changed: 14, created: 16 } as const;
 /** The functions that may change a file, with the position of its path or descriptor among their arguments. */
 const writers = {
   open: 0,
@@ -28,6 +28,8 @@ const realDateNow = Date.now;
 const { then } = Promise.prototype;
 
 export class FileTimes {
+  /** Gets the times in each result of `stat`, as the program sees them. */
+  onTimes: ((timesMs: readonly number[]) => void) | undefined;
   readonly #stat: Method;
   readonly #fstat: Method;
   /** Virtual times, by inode and real time. */
@@ -88,12 +90,13 @@ export class FileTimes {
   }
 
   #translate(result: unknown): unknown {
-    if (this.#times.size === 0 || !(result instanceof Float64Array || result instanceof BigInt64Array)) return result;
+    if (!(result instanceof Float64Array || result instanceof BigInt64Array)) return result;
     const convert = result instanceof Float64Array ? Number : BigInt;
     for (const field of [fields.modified, fields.changed, fields.created]) {
       const ms = this.#times.get(keyOf(result, field));
       if (ms !== undefined) Object.assign(result, { [field]: convert(Math.floor(ms / 1000)), [field + 1]: convert((ms % 1000) * 1e6) });
     }
+    this.onTimes?.([fields.accessed, fields.modified, fields.changed, fields.created].map((field) => timeOf(result, field)));
     return result;
   }
 }

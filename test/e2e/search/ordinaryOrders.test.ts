@@ -92,6 +92,9 @@ it.each([
   ['it is that of an event', "new Event('a').timeStamp > 5;"],
   ['it is that of a file', "const fs = require('node:fs'); fs.statSync(__filename).mtimeMs > 5;"],
   ['a pattern takes that of a file', "const fs = require('node:fs'); const { mtime } = fs.statSync(__filename);"],
+  ['a nested pattern takes that of a file', "const [{ mtimeMs: time }] = [require('node:fs').statSync(__filename)];"],
+  ['a computed key takes that of a file', "const key = 'mtime'; const time = require('node:fs').statSync(__filename)[key];"],
+  ['a replaced console gets that of a stopwatch', "console.log = () => {}; console.time('a'); console.timeEnd('a');"],
   ['another file imports it', "const { start } = require('./start.mjs'); start > 5;"],
   ['another file requires it', "const { start } = require('./start.cjs'); start > 5;"],
 ])('doubts a time if %s', async (_, source) => {
