@@ -14,6 +14,8 @@ interface Failure {
   readonly signature: string;
   /** A checksum of what the signature leaves out, such as `3 mails` or `0 !== 2`. Undefined if that differs from replay to replay. */
   readonly details?: string | undefined;
+  /** A checksum of the file and line in the first frame of the error's stack. */
+  readonly place?: string | undefined;
 }
 
 export interface Run extends ScheduledRun {
@@ -47,6 +49,8 @@ const summaryLine = /^(\d+ passing|Tests:? +\d+ (passed|skipped|todo)|[ℹ#] pas
 /** What Node.js prints in a replay with `--debug`. */
 const inspectorLine =
   /^(Debugger (listening|ending) on ws:|Debugger attached\.$|For help, see: https:|Waiting for the debugger to disconnect)/;
+/** A frame of a stack. Its group has the name of the file and the line. */
+const frameLine = /^at .*[/\\]([^/\\]+:\d+):\d+/;
 const maxErrorLength = 200;
 const maxDiffLines = 20;
 
@@ -101,7 +105,12 @@ function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure
   const kinds = [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   const message = error ?? test;
   const telling = message === undefined ? tellingOutput(lines) : withoutVolatileWords(message);
-  return { error: shown, signature: [ending, ...kinds].join('\n'), details: checksumOf(telling) };
+  return { error: shown, signature: [ending, ...kinds].join('\n'), details: checksumOf(telling), place: placeOf(lines, shownAt) };
+}
+
+function placeOf(lines: readonly string[], errorAt: number): string | undefined {
+  const frame = errorAt < 0 ? undefined : lines.slice(errorAt).find((line) => frameLine.test(line) && !line.includes('node:'));
+  return frame && checksumOf(frameLine.exec(frame)![1]!);
 }
 
 /** Without a message, only the program's output tells two failures apart. The order of its lines can be a matter of chance. */
@@ -121,7 +130,7 @@ function withoutVolatileWords(line: string): string {
 export function failureToSave({ failure, ended, deadlock }: Run): Failure {
   if (failure === null) return noFailure;
   const error = deadlock === undefined ? (withoutMessage(failure.error) ?? describeEnd(ended)) : savedDeadlock;
-  return { error, signature: checksumOf(failure.signature), details: failure.details };
+  return { error, signature: checksumOf(failure.signature), details: failure.details, place: failure.place };
 }
 
 /** A hash of the order of its steps. */
@@ -136,8 +145,8 @@ export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>
 
 /** Whether a run that should repeat `recorded` has its very result. "0 mails" does not repeat "3 mails". */
 export function repeatsResult(repeated: Pick<Run, 'failure'>, recorded: Pick<Run, 'failure'>): boolean {
-  const details = recorded.failure?.details;
-  return haveSameOutcome(repeated, recorded) && (details === undefined || details === repeated.failure!.details);
+  const repeats = (part: 'details' | 'place'): boolean => [undefined, repeated.failure?.[part]].includes(recorded.failure?.[part]);
+  return haveSameOutcome(repeated, recorded) && repeats('details') && repeats('place');
 }
 
 /** One of the two runs has failed. */

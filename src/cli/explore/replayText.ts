@@ -16,16 +16,18 @@ export function describeReplay(file: ScheduleFile, run: Run, servers: readonly O
   const keptTurns = countKeptTurns(file, run);
   const uncontrolled = listUncontrolled(run, servers, keptTurns);
   const hadPassed = file.failure.signature === noFailure.signature;
-  const isSame = isRecordedFailure(file, run);
+  // A process that is ended by another one may get less far.
+  const hasKeptOrder = !divergence?.found && !run.hasLeftSchedule;
+  const difference = findDifference(file, run);
+  const isSame = hasRecordedSignature(file, run) && difference === null && hasKeptOrder;
   if (uncontrolled.length === 0) {
     if (hadPassed && failure === null && divergence === null) return 'The same run, in the same order. It passed.';
-    // A process that is ended by another one may get less far.
-    if (isSame && !divergence?.found && !run.hasLeftSchedule) return `The same failure, in the same order: ${printable(failure!.error)}`;
+    if (isSame) return `The same failure, in the same order: ${printable(failure!.error)}`;
   }
-  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
+  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same failure' : nameOtherFailure(file, run)}: ${failure.error}`;
   const commands = keptTurns > 1 ? [describeKeptTurns(keptTurns, run)] : [];
   const lines = [outcome, ...commands, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
-  if (!isSame && hasRecordedSignature(file, run)) lines.push('It ended in the same way as the recording, but its output is different.');
+  if (difference !== null) lines.push(difference);
   if (file.usesRealServer)
     lines.push('The replay is not exact: it has the real date, because the clock of a real server cannot be set back.');
   if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
@@ -36,9 +38,18 @@ function hasRecordedSignature(file: ScheduleFile, { failure }: Run): boolean {
   return failure !== null && isSavedAs(file.failure.signature, failure.signature);
 }
 
-function isRecordedFailure(file: ScheduleFile, run: Run): boolean {
-  const { details } = file.failure;
-  return hasRecordedSignature(file, run) && (details === undefined || details === run.failure!.details);
+function nameOtherFailure(file: ScheduleFile, run: Run): string {
+  if (file.failure.signature === noFailure.signature) return 'A failure';
+  return hasRecordedSignature(file, run) ? 'A similar failure' : 'Another failure';
+}
+
+/** Why a failure with the recorded signature may be another one; null if there is no such reason. */
+function findDifference(file: ScheduleFile, run: Run): string | null {
+  if (!hasRecordedSignature(file, run)) return null;
+  const differs = (part: 'details' | 'place'): boolean => file.failure[part] !== undefined && file.failure[part] !== run.failure![part];
+  if (differs('details') || differs('place')) return 'It ended in the same way as the recording, but its output is different.';
+  const mayHaveOtherValues = file.failure.details === undefined && file.usesRealServer && run.failure!.details !== undefined;
+  return mayHaveOtherValues ? 'The values in its output were not compared with the recording.' : null;
 }
 
 function describeKeptTurns(count: number, { schedule }: Run): string {
@@ -70,7 +81,8 @@ function listUncontrolled({ schedule, uncontrolled = [] }: Run, servers: readonl
   ];
 }
 
-function describeKeptOrder({ schedule }: Run, uncontrolled: readonly string[]): string {
+function describeKeptOrder({ schedule, hasLeftSchedule }: Run, uncontrolled: readonly string[]): string {
+  if (hasLeftSchedule) return 'The replay left the recorded order, and the program continued in its own.';
   const hasSeveralThreads = schedule.threads.filter((thread) => userSteps(thread).length > 0).length > 1;
   const open = hasSeveralThreads ? [...uncontrolled, 'the order between threads, beyond their messages'] : uncontrolled;
   if (open.length === 0) return 'All recorded callbacks ran in their order.';

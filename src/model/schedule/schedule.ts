@@ -82,6 +82,8 @@ export interface Turn {
   readonly unanswered: readonly number[];
   /** The step in which the program has written it. */
   readonly writtenIn?: StepId | undefined;
+  /** A checksum of its statements without their values. */
+  readonly shape?: number | undefined;
 }
 
 /** What one write sends to a database. */

@@ -63,7 +63,12 @@ export interface ClusterScheduleFile extends SavedCommand, FaultPlan {
 }
 
 export interface ScheduleFile extends SavedCommand, Schedule {
-  readonly failure: { readonly error: string; readonly signature: string; readonly details?: string | undefined };
+  readonly failure: {
+    readonly error: string;
+    readonly signature: string;
+    readonly details?: string | undefined;
+    readonly place?: string | undefined;
+  };
   /** What the command prints even if it passes. */
   readonly usualErrors: readonly string[];
   /** The time limit of a run. */
@@ -97,11 +102,13 @@ const thread = shape({
   delays: recordOf(isAmount),
   holdsUserBuffers: optional(isBoolean),
   sleepsAnyTime: optional(isBoolean),
-  turns: optional(recordOf(shape({ number: isAmount, unanswered: listOf(isAmount), writtenIn: optional(isText) }))),
+  turns: optional(
+    recordOf(shape({ number: isAmount, unanswered: listOf(isAmount), writtenIn: optional(isText), shape: optional(isAmount) })),
+  ),
   sendingSteps: optional(listOf(isText)),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
-const failure = shape({ error: isText, signature: isText, details: optional(isText) });
+const failure = shape({ error: isText, signature: isText, details: optional(isText), place: optional(isText) });
 const nodes = byForm((value) => (isText(value) ? oneOf(roles) : listOf(isText)));
 const anchor = byForm((value) => (Object(value).event === undefined ? shape({ atMs: isAmount }) : shape({ event: isText, nth: isAmount })));
 const fault = shape({

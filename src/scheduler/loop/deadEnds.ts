@@ -38,6 +38,8 @@ export class DeadEnds {
   /** Those of them that have begun, and have not sent anything yet. */
   readonly #dueSends = new Set<StepId>();
   #hasUnseenWork: boolean;
+  /** Whether user code has started an operation at a site that the recording does not have, as after an edit. */
+  #hasNewSite = false;
 
   /** Create it before the functions for files are replaced. */
   constructor(parts: DeadEndsParts, recorded: ThreadSchedule, isInTool: boolean) {
@@ -51,6 +53,7 @@ export class DeadEnds {
     this.#hasUnseenWork = isInTool || hasBackgroundPeer(recorded);
     parts.operations.onCreate = (operation) => {
       if (this.#started.has(operation.id)) this.#started.set(operation.id, operation);
+      if (!operation.site.isBackground && siteOf(recorded, operation.id) === undefined) this.#hasNewSite = true;
     };
     parts.resources.onCreate((_, resource) => this.#noteResource(resource));
   }
@@ -109,11 +112,11 @@ export class DeadEnds {
     return operation.hasEnded === true && !this.#parts.operations.endingAgain.has(operationId);
   }
 
-  /** Whether the step that has started it in the recording has run without doing so. */
+  /** Whether the code that has started it in the recording has run without doing so. Of top-level code, a new site shows that it has run. */
   #wasNotStarted({ id, kind, cause }: ScheduleStep): boolean {
     const { timers, operations } = this.#parts;
     if (kind === 'command') return this.#isOfUser(this.#recorded.turns?.[id]?.writtenIn) && !operations.find(operationIdOf(id));
-    if (!this.#isOfUser(cause)) return false;
+    if (!this.#isOfUser(cause) && !this.#hasNewSite) return false;
     if (kind === 'timer' || kind === 'immediate') return timers.dueMsOf(id) === undefined;
     return this.#started.get(operationIdOf(id)) === undefined;
   }

@@ -14,6 +14,8 @@ import { operationIdOf } from './timers.ts';
 const localTimeoutMs = 500;
 /** How long to wait for the rest of a chunk that is shorter than the recorded one. */
 const chunkTimeoutMs = 500;
+/** A changed statement may wait for a lock that makes the recorded order impossible, and no server tells its client so. */
+const otherStatementTimeoutMs = 2000;
 const checkIntervalMs = 50;
 
 /** A schedule of an earlier release can have the end of a stream as several steps. Returns the ids of those streams. */
@@ -27,7 +29,7 @@ export class Replay implements Order {
   readonly #recorded: ThreadSchedule;
   readonly #afterwards: Phases;
   readonly #deadEnds: DeadEnds;
-  readonly #timeoutMs: number;
+  #timeoutMs: number;
   #position = 0;
   #waitingSinceMs: number | undefined;
 
@@ -52,6 +54,11 @@ export class Replay implements Order {
   /** Of user code. Undefined after the last one, and after the run has diverged. */
   get nextStep(): StepId | undefined {
     return this.#candidates().at(-1)?.id;
+  }
+
+  /** The program has written a statement that differs from the recorded one. Under a debugger, there still is no timeout. */
+  noteOtherStatement(): void {
+    if (Number.isFinite(this.#timeoutMs)) this.#timeoutMs = otherStatementTimeoutMs;
   }
 
   /** The thread ends by itself. Only a synchronous wait can still follow, in a listener of `exit`. */

@@ -46,8 +46,10 @@ export class CommandOrder {
     this.#parts = parts;
   }
 
-  ticketFor(id: StepId): Ticket {
-    const { plan, log } = this.#parts;
+  ticketFor(id: StepId, shape: number): Ticket {
+    const { plan, log, replay, recorded } = this.#parts;
+    const recordedShape = recorded?.[id]?.shape;
+    if (recordedShape !== undefined && recordedShape !== shape) replay?.noteOtherStatement();
     const { overtaking } = plan;
     return overtaking?.thread === log.name && overtaking.id === id ? this.#reserve(overtaking) : this.#queue(id);
   }

@@ -1,11 +1,15 @@
 // One connection to a database. It divides the written bytes into commands, and lets a holder delay them, as a slow network would.
 
+import type { Draft } from '../../tracer/features/services/content/draft.ts';
 import type { Decoder, Statement } from '../../tracer/features/services/decoder.ts';
 import type { Protocol } from '../../tracer/features/services/protocols.ts';
+import { checksumOfShapes, createShapeTools } from './statementShapes.ts';
 
 /** A write that starts commands. */
 export interface CommandWrite {
   readonly statements: readonly Statement[];
+  /** A checksum of their texts without values. */
+  readonly shape: number;
   /** Its commands are answered when the connection has had so many answers. */
   readonly lastAnswer: number;
   /** Also sends the later bytes that continue it. */
@@ -30,6 +34,7 @@ export class HeldConnection {
   #decoder: Decoder | undefined;
   /** Those that the current write has started. */
   readonly #statements: Statement[] = [];
+  readonly #drafts: Draft[] = [];
   #commandCount = 0;
   #answerCount = 0;
   /** The bytes of the last held write, and those that continue it. */
@@ -40,11 +45,20 @@ export class HeldConnection {
     this.#send = send;
     const ignore = (): void => {};
     const answered = (_error?: string | null, isInTransaction = false): void => holder.answered(++this.#answerCount, isInTransaction);
-    const sent = (statement: Statement | null): void => {
+    const sent = (statement: Statement | null, draft?: Draft): void => {
       this.#commandCount++;
-      if (statement !== null && statement.role !== 'connect' && statement.role !== 'close') this.#statements.push(statement);
+      if (statement === null || statement.role === 'connect' || statement.role === 'close') return;
+      this.#statements.push(statement);
+      if (draft !== undefined) this.#drafts.push(draft);
     };
-    this.#decoder = new protocol.Decoder({ sent, answered, abandoned: answered, failing: ignore, link: ignore });
+    this.#decoder = new protocol.Decoder({
+      contents: createShapeTools(),
+      sent,
+      answered,
+      abandoned: answered,
+      failing: ignore,
+      link: ignore,
+    });
   }
 
   /** Returns whether it keeps the bytes, to send them later. */
@@ -53,7 +67,8 @@ export class HeldConnection {
     const statements = this.#statements.splice(0);
     if (statements.length > 0) {
       this.#lastChunks = chunks;
-      this.holder.offer({ statements, lastAnswer: this.#commandCount, send: () => this.#send(Buffer.concat(chunks)) });
+      const shape = checksumOfShapes(this.#drafts.splice(0));
+      this.holder.offer({ statements, shape, lastAnswer: this.#commandCount, send: () => this.#send(Buffer.concat(chunks)) });
     } else if (this.holder.isHolding) for (const bytes of chunks) this.#lastChunks.push(bytes);
     return this.holder.isHolding;
   }

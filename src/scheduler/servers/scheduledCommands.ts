@@ -78,14 +78,14 @@ class ScheduledCommands implements Holder {
     return this.#operation.held.length > 0;
   }
 
-  offer({ statements, lastAnswer, send }: CommandWrite): void {
+  offer({ statements, shape, lastAnswer, send }: CommandWrite): void {
     const { operations, steps, order, turns, log } = this.#parts;
     const operation = this.#operation;
     const index = operation.stepCount + operation.held.length;
     const id = `${operation.id}#${index}`;
     const turnsBefore = turns.last;
     const writtenIn = steps.running?.id;
-    const ticket = order.ticketFor(id);
+    const ticket = order.ticketFor(id, shape);
     const names = [...new Set(statements.map(({ name }) => name))];
     const command = {
       name: [...names.slice(0, maxNames), ...(names.length > maxNames ? ['…'] : [])].join(', '),
@@ -102,7 +102,7 @@ class ScheduledCommands implements Holder {
       isBlocked: ticket.isBlocked,
       run: () => {
         const number = ticket.take();
-        log.write(['command', id, { number, unanswered: turns.openBefore(number), writtenIn }, command]);
+        log.write(['command', id, { number, unanswered: turns.openBefore(number), writtenIn, shape }, command]);
         send();
         const awaitsAnswer = this.#followsAnswers && statements.every(({ role }) => role !== 'blocking');
         if (awaitsAnswer) this.#open.set(number, lastAnswer);

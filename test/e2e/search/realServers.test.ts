@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { hasDiverged } from '../../../src/explore/divergence.ts';
+import { externalTimeoutMs } from '../../../src/model/schedule/contract.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 
@@ -21,8 +22,8 @@ async function withServer(answer, code, use) {
   const server = createServer({ noDelay: true }, (socket) => {
     run++;
     socket.on('error', () => {});
-    socket.on('data', async () => {
-      for (const chunk of answer(run)) await (typeof chunk === 'number' ? sleep(chunk) : socket.write(chunk));
+    socket.on('data', async (bytes) => {
+      for (const chunk of answer(run, String(bytes))) await (typeof chunk === 'number' ? sleep(chunk) : socket.write(chunk));
     });
   });
   onTestFinished(() => void server.close());
@@ -93,6 +94,17 @@ it.each([
     `${waitForChild}\nif (await ask() == 'job') await sleep(1), process.send(1);\nelse await once(process, 'disconnect');`,
   ],
   [
+    'a process starts with other code',
+    `if (!process.send) {
+      const child = fork(process.argv[1], [await ask()]);
+      await Promise.race([once(child, 'message'), sleep(3000)]);
+      process.exit();
+    }
+    if (process.argv[2] == 'job') await sleep(1), process.send(1);
+    else await sleep(2);
+    await once(process, 'disconnect');`,
+  ],
+  [
     'a process does not send its message',
     `${waitForChild}\nif (await ask() == 'job') process.send(1);\nawait once(process, 'disconnect');`,
   ],
@@ -114,3 +126,15 @@ it.each([
     },
   ),
 );
+
+it('a replay ends before its usual timeout if a changed statement gets no answer, as when it waits for a lock', () =>
+  withServer(
+    (run, written) => (written.includes('DEL') ? [] : [run === 0 ? '+GET\r\n' : '+DEL\r\n']),
+    String.raw`const verb = await ask(); socket.write('*1\r\n$3\r\n' + verb + '\r\n');
+    await Promise.race([once(socket, 'data'), sleep(500)]);`,
+    async (command) => {
+      const recorded = await command.run(undelayed, false);
+      command.limitMs = externalTimeoutMs;
+      expect(await command.replay(recorded.schedule)).toMatchObject({ ended: 0, hasLeftSchedule: true });
+    },
+  ));

@@ -23,6 +23,7 @@ const thrice = (run) => [run, run, run];
 it.each([
   ['its output', '3 mails', '0 mails'],
   ['its error', 'Error: 3 !== 2', 'Error: 0 !== 2'],
+  ['its line', 'Error: no\n at /app/main.mjs:17:8', 'Error: no\n at /app/main.mjs:18:8'],
 ])('replays that always differ from a failure in %s do not confirm it', async (_, recorded, replayed) => {
   expect(await confirm(recorded, thrice(runWith(replayed)))).toBeNull();
 });
@@ -46,11 +47,22 @@ it('a replay has diverged if the commands of two threads have changed places', (
   expect([inOrder('a', 'b'), inOrder('b', 'a')].map((replay) => hasDiverged(inOrder('a', 'b'), replay))).toEqual([false, true]);
 });
 
-it('a replay calls a failure with other details another one, and says that it has the real date', () => {
-  const file = { ...schedule, failure: failureToSave(runWith('3 mails')) };
-  expect(describeReplay(file, runWith('0 mails'), [{ address: 'db' }])).toMatch(
-    /^Another failure.*output is different.*not exact: it has the real date/s,
-  );
+const thrownAt = (line) => runWith(`Error: check failed\n    at check (file:///app/main.mjs:${line}:8)\n    at node:internal/main:1:2`);
+
+it.each([
+  ['nothing differs', runWith('3 mails'), runWith('3 mails'), /^The same failure.*not exact: it has the real date/s],
+  ['its class differs', runWith('Error: a'), runWith('TypeError: a'), /^Another failure/],
+  ['its output differs', runWith('3 mails'), runWith('0 mails'), /^A similar failure.*output is different/s],
+  ['its line differs', thrownAt(17), thrownAt(18), /^A similar failure.*output is different/s],
+  ['it has diverged', runWith('3 mails'), runWith('3 mails', { hasLeftSchedule: true }), /^A similar failure.*left the recorded order/s],
+])('a replay calls a failure the same only if that is known: %s', (_, recorded, replayed, expected) => {
+  const file = { ...schedule, failure: failureToSave(recorded) };
+  expect(describeReplay(file, replayed, [{ address: 'db' }])).toMatch(expected);
+});
+
+it('a replay with a real server does not call a failure the same whose details vary', () => {
+  const file = { ...schedule, failure: { ...failureToSave(runWith('3 mails')), details: undefined } };
+  expect(describeReplay(file, runWith('0 mails'), [{ address: 'db' }])).toMatch(/^A similar failure.*not compared/s);
 });
 
 /** `stat` fails the run if a timer overtakes it. The time is up after `maxRuns` runs of any kind. */
