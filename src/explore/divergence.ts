@@ -42,7 +42,8 @@ export function findDivergence(recording: Schedule, replay: Schedule): Divergenc
     const [expected, found] = [userSteps(recorded), userSteps(replayed)];
     const index = expected.findIndex(({ id }, at) => id !== found[at]?.id);
     if (index < 0 || (found[index] === undefined && replayed.steps.length >= maxSteps)) return [];
-    const changed = expected.slice(0, index).find(({ data }, at) => String(data) !== String(found[at]!.data));
+    // The bytes from a database always differ, because they have the id of the session.
+    const changed = expected.slice(0, index).find(({ data, answers }, at) => !answers && String(data) !== String(found[at]!.data));
     const isNumbered = found[index] !== undefined && describeAlike(recorded, expected[index]!, replayed, found[index]);
     return [
       {

@@ -47,7 +47,8 @@ function nameOtherFailure(file: ScheduleFile, run: Run): string {
 function findDifference(file: ScheduleFile, run: Run): string | null {
   if (!hasRecordedSignature(file, run)) return null;
   const differs = (part: 'details' | 'place'): boolean => file.failure[part] !== undefined && file.failure[part] !== run.failure![part];
-  if (differs('details') || differs('place')) return 'It ended in the same way as the recording, but its output is different.';
+  if (differs('place')) return 'Its error comes from another line than in the recording.';
+  if (differs('details')) return 'It ended in the same way as the recording, but its output is different.';
   const mayHaveOtherValues = file.failure.details === undefined && file.usesRealServer && run.failure!.details !== undefined;
   return mayHaveOtherValues ? 'The values in its output were not compared with the recording.' : null;
 }

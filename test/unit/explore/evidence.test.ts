@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { describeReplay } from '../../../src/cli/explore/replayText.ts';
 import { confirmFailure } from '../../../src/explore/confirmation.ts';
-import { hasDiverged } from '../../../src/explore/divergence.ts';
+import { findDivergence, hasDiverged } from '../../../src/explore/divergence.ts';
 import { Exploration } from '../../../src/explore/exploration.ts';
 import { classifyRun, failureToSave } from '../../../src/explore/run.ts';
 import { undone } from '../../../src/explore/timeLimit.ts';
@@ -47,13 +47,21 @@ it('a replay has diverged if the commands of two threads have changed places', (
   expect([inOrder('a', 'b'), inOrder('b', 'a')].map((replay) => hasDiverged(inOrder('a', 'b'), replay))).toEqual([false, true]);
 });
 
+it('the bytes from a database are not named as a reason for a divergence', () => {
+  const site = { api: 'connect', call: null, userCode: null, isIndirect: false, isBackground: false };
+  const threadWith = (...steps) => ({ threads: [{ name: 'main', sites: { db: site }, steps }] });
+  const answer = (checksum) => ({ id: 'db.1#0', kind: 'data', data: [5, checksum], answers: [1, 0] });
+  const recording = threadWith(answer(1), { id: 'db.1#1', kind: 'close' });
+  expect(findDivergence(recording, threadWith(answer(2)))).toMatchObject({ step: 2, otherData: null });
+});
+
 const thrownAt = (line) => runWith(`Error: check failed\n    at check (file:///app/main.mjs:${line}:8)\n    at node:internal/main:1:2`);
 
 it.each([
   ['nothing differs', runWith('3 mails'), runWith('3 mails'), /^The same failure.*not exact: it has the real date/s],
   ['its class differs', runWith('Error: a'), runWith('TypeError: a'), /^Another failure/],
   ['its output differs', runWith('3 mails'), runWith('0 mails'), /^A similar failure.*output is different/s],
-  ['its line differs', thrownAt(17), thrownAt(18), /^A similar failure.*output is different/s],
+  ['its line differs', thrownAt(17), thrownAt(18), /^A similar failure.*another line/s],
   ['it has diverged', runWith('3 mails'), runWith('3 mails', { hasLeftSchedule: true }), /^A similar failure.*left the recorded order/s],
 ])('a replay calls a failure the same only if that is known: %s', (_, recorded, replayed, expected) => {
   const file = { ...schedule, failure: failureToSave(recorded) };
