@@ -70,7 +70,7 @@ async function packFreshClone(): Promise<string> {
 async function followReadme(): Promise<void> {
   await run('.', 'git', 'clone', '--quiet', 'origin', 'readme');
   await run('readme', 'npm', 'ci');
-  assert.match((await run('readme', 'npm', 'start')).stdout, /Timeline {2}file:.*crawler\.html/);
+  assert.match((await run('readme', 'npm', 'start')).stderr, /Timeline {2}file:.*crawler\.html/);
 }
 
 async function installGlobally(): Promise<void> {
