@@ -1,5 +1,7 @@
 // The line "Since the last run" says what has become faster, and opens the table of operations.
 
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { library, lineOf } from '../support/libraryRuns.ts';
 import { openWindow } from '../support/standIn/openWindow.ts';
@@ -24,4 +26,18 @@ it('says in one line that a route is faster than in the last run, and opens the 
   const line = `library.mjs:${lineOf('sleep(Number(LOOKUP_MS')}`;
   await click(line);
   expect(w.cursor()).toBe(line);
+});
+
+it('compares a run that continues only after its start', async () => {
+  const w = openWindow();
+  await (await w.startRun('slow.ts')).end('words', { startedAt: '2026-01-01T00:00:00Z' });
+  const later = await w.startRun('slow.ts');
+  cpSync(join(import.meta.dirname, '../fixtures/releases/98e7869a/folder'), later.folder, { recursive: true });
+  const manifest = JSON.parse(readFileSync(join(later.folder, 'run.json'), 'utf8'));
+  later.begin({ ...manifest, cwd: w.folder, command: later.args, startedAt: '2026-01-02T00:00:00Z' });
+  const page = await w.timeline();
+  await until(() => page.received.some(({ kind, live }) => kind === 'opened' && live));
+  expect(w.workerScripts).not.toContain('compareWorker.cjs');
+  w.elapse(10_000);
+  await expect.poll(() => w.workerScripts).toContain('compareWorker.cjs');
 });

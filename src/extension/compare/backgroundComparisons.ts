@@ -14,8 +14,8 @@ interface Entry {
   state: string | null;
 }
 
-/** A run that continues is compared again. That must not slow down the program whose times it compares. */
-const pause = { minMs: 3000, factor: 30 };
+/** A run that continues is compared now and then. That must not slow down its start, or the program whose times it compares. */
+const pause = { firstMs: 10_000, minMs: 3000, factor: 30 };
 /** The size of a run that continues says little about its records, so this ends the comparisons of a large one. */
 const maxLiveCostMs = 5000;
 
@@ -36,9 +36,9 @@ export class BackgroundComparisons implements TimeChanges, vscode.Disposable {
     if (!isSmall || !vscode.workspace.isTrusted || readSettings(vscode.Uri.file(later.file)).findings === 'never') return null;
 
     const key = JSON.stringify([earlier, later].map(({ file, manifest }) => [file, manifest?.runId]));
-    const entry = this.#entries.get(key) ?? { text: null, state: null };
-    this.#entries.set(key, entry);
     const state = `${earlier.kind} ${later.kind}`;
+    const entry = this.#entries.get(key) ?? this.#createEntry(later, state);
+    this.#entries.set(key, entry);
     if (entry.state !== state) {
       entry.state = state;
       this.#queue = this.#queue.then(() => this.#compare(earlier, later, entry));
@@ -51,6 +51,13 @@ export class BackgroundComparisons implements TimeChanges, vscode.Disposable {
     this.#changed.dispose();
   }
 
+  #createEntry(later: ListedRun, state: string): Entry {
+    if (!isRunning(later)) return { text: null, state: null };
+    const entry: Entry = { text: null, state };
+    this.#expireAfter(entry, pause.firstMs);
+    return entry;
+  }
+
   async #compare(earlier: ListedRun, later: ListedRun, entry: Entry): Promise<void> {
     const { signal } = this.#disposed;
     if (signal.aborted) return;
@@ -59,19 +66,24 @@ export class BackgroundComparisons implements TimeChanges, vscode.Disposable {
     const comparison = await compareInWorker(this.#context, { A: earlier.file, B: later.file }, signal).catch(() => null);
     const costMs = performance.now() - startMs;
 
-    const isRunning = later.kind === 'unfinished' && later.manifest?.ended === undefined;
-    const isTooLarge = isRunning && costMs > maxLiveCostMs;
+    const isTooLarge = isRunning(later) && costMs > maxLiveCostMs;
     entry.text = comparison === null || isTooLarge ? null : lineOf(comparison);
     this.#changed.fire();
-    if (!isRunning || isTooLarge) return;
+    if (isRunning(later) && !isTooLarge) this.#expireAfter(entry, Math.max(pause.minMs, pause.factor * costMs));
+  }
 
-    // Only a timeline that is still open asks again.
+  /** Only a timeline that is still open asks again. */
+  #expireAfter(entry: Entry, ms: number): void {
     const expire = (): void => {
       if (entry.state?.endsWith('unfinished')) entry.state = null;
       this.#changed.fire();
     };
-    setTimeout(expire, Math.max(pause.minMs, pause.factor * costMs)).unref();
+    setTimeout(expire, ms).unref();
   }
+}
+
+function isRunning({ kind, manifest }: ListedRun): boolean {
+  return kind === 'unfinished' && manifest?.ended === undefined;
 }
 
 /** A gain means little if the runs have different results, so that comes first. */

@@ -4,7 +4,7 @@ import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { compileFunction } from 'node:vm';
 import { root } from './workspace.ts';
@@ -46,7 +46,7 @@ function createTimers() {
   };
 }
 
-function workersIn(running: Set<unknown>) {
+function workersIn(running: Set<unknown>, scripts: string[]) {
   return class Worker extends EventEmitter {
     readonly #port = new EventEmitter();
     readonly #timers = createTimers();
@@ -54,6 +54,7 @@ function workersIn(running: Set<unknown>) {
     constructor(script: string, { workerData }) {
       super();
       running.add(this);
+      scripts.push(basename(script));
       const parentPort = Object.assign(this.#port, { postMessage: (message) => this.#deliver(this, message) });
       setImmediate(() => {
         try {
@@ -93,6 +94,8 @@ function createPlayedProcess(args: string[], { cwd, env }) {
 /** Unless `isLive`, `explore` and `replay` start no process but add one to `played`. `versionOf` can answer for each Node.js executable. */
 export function loadExtension(vscode: object, { isLive, versionOf }) {
   const [timers, workers, played] = [createTimers(), new Set(), []];
+  /** Of all workers so far. */
+  const workerScripts = [];
   const spawn = (file, args, options) =>
     isLive || !['explore', 'replay'].includes(args[1])
       ? childProcess.spawn(file, args, options)
@@ -106,7 +109,7 @@ export function loadExtension(vscode: object, { isLive, versionOf }) {
   };
   const modules = {
     vscode,
-    'node:worker_threads': { Worker: workersIn(workers) },
+    'node:worker_threads': { Worker: workersIn(workers, workerScripts) },
     'node:child_process': { ...childProcess, spawn, execFile },
   };
   const { activate } = load(join(root, 'dist/extension.cjs'), modules, timers);
@@ -114,5 +117,5 @@ export function loadExtension(vscode: object, { isLive, versionOf }) {
     timers.stop();
     for (const worker of workers) void worker.terminate();
   }
-  return { activate, unload, workers, played, elapse: timers.elapse };
+  return { activate, unload, workers, workerScripts, played, elapse: timers.elapse };
 }
