@@ -43,7 +43,7 @@ export class TimeLimit {
     return [...this.#undone];
   }
 
-  /** Whether a run may start for this purpose. A refused run becomes a doubt in the report. */
+  /** Whether there is time left to start a run. If not, the report says which work was left out. */
   allows(purpose: keyof typeof undone): boolean {
     if (!this.isUp()) return true;
     this.#undone.add(undone[purpose]);

@@ -35,7 +35,7 @@ export class DeadEnds {
   /** Requests in the background whose callbacks have yet to run, such as a write that did not fit into the system's buffer. */
   readonly #requests = new Set<string>();
   #sendingSteps: ReadonlySet<StepId> = new Set();
-  /** Those of them that have begun, and have not sent anything yet. */
+  /** The steps that have sent a message in the recording, and have begun in this replay without sending one yet. */
   readonly #dueSends = new Set<StepId>();
   #hasUnseenWork: boolean;
   /** Whether user code has started an operation at a site that the recording does not have, as after an edit. */
