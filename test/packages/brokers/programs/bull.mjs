@@ -8,10 +8,12 @@ const queue = new Queue('payments', { redis: { host, port: ports.redis }, prefix
 if (isWorker) {
   const givenUp = new Promise((resolve) => queue.once('failed', resolve));
   queue.process('charge', 5, async ({ data, attemptsMade }) => {
-    if (data.order === unlucky && attemptsMade === 0) await givenUp;
+    const expires = data.order === unlucky && attemptsMade === 0;
+    if (expires) await givenUp;
     await work(data.order);
-    finished();
+    if (expires) finished();
   });
+  queue.on('completed', finished);
   ready();
 } else {
   const worker = await startWorker(101);

@@ -9,9 +9,8 @@ if (isWorker) {
   async function charge({ data, attemptsMade }) {
     await work(data.order);
     if (data.order === unlucky && attemptsMade === 0) throw new RangeError('declined');
-    finished();
   }
-  await new Worker('payments', charge, { connection, prefix, concurrency: 5 }).waitUntilReady();
+  await new Worker('payments', charge, { connection, prefix, concurrency: 5 }).on('completed', finished).waitUntilReady();
   ready();
 } else {
   const worker = await startWorker();

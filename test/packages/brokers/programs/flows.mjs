@@ -23,13 +23,14 @@ export async function work(order) {
   console.log(`got ${order}`);
 }
 
+/** The worker exits after the last call. For an outcome that a server confirms, the call must follow its answer. */
 export function finished() {
   setImmediate(() => process.send('finished'));
 }
 
-/** `address`: for the sender. */
-export function ready(address = 0) {
-  process.on('disconnect', () => process.exit()).send({ address });
+/** `address`: for the sender. `drain`: waits for the answers that the library has no event for. */
+export function ready(address = 0, drain = () => {}) {
+  process.on('disconnect', () => Promise.resolve(drain()).then(() => process.exit())).send({ address });
 }
 
 /** Resolves with the address of the worker, and a promise for `count` finished handlers. */

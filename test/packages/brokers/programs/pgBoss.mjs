@@ -11,7 +11,7 @@ if (isWorker) {
     await Promise.all(jobs.map(({ data }) => work(data.order)));
     jobs.forEach(finished);
   });
-  ready();
+  ready(0, () => boss.offWork('payments'));
 } else {
   const worker = await startWorker();
   const boss = await start();

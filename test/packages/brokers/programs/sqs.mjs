@@ -11,15 +11,15 @@ const polled = `${endpoint}/1/mail`;
 const consumed = `${endpoint}/2/mail`;
 async function handle(message) {
   await work(Number(message.Body));
-  finished();
   return message;
 }
 if (isWorker) {
-  Consumer.create({ sqs, queueUrl: consumed, batchSize: 10, handleMessage: handle }).start();
+  Consumer.create({ sqs, queueUrl: consumed, batchSize: 10, handleMessage: handle }).on('message_processed', finished).start();
   ready();
   for (;;) {
     const { Messages = [] } = await sqs.send(new ReceiveMessageCommand({ QueueUrl: polled, MaxNumberOfMessages: 10 }));
     await Promise.all(Messages.map(handle));
+    Messages.forEach(finished);
   }
 } else {
   const worker = await startWorker();
