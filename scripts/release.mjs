@@ -15,13 +15,14 @@ import { crossBuild, releasePlatforms, requireZig } from './releasing/crossBuild
 
 /** The soak tests that a release must pass, with the environment variables that set their length. */
 const soaks = {
+  // First, because a new release of Node.js can break it without any change in the project.
+  newest: { TEST_THOROUGH: 'false' },
   installation: {},
   'rules/corpus': {},
   'rules/crowds': {},
   'rules/levels': {},
   'explore/conformance': { RUNS: '400' },
   nodes: { TEST_THOROUGH: 'false' },
-  newest: { TEST_THOROUGH: 'false' },
 };
 const releaseList = 'docs/reference/compatibility.md';
 const out = resolve('build/release');
