@@ -99,12 +99,18 @@ function writeForms({ onlyStrips }: Compiler, random: Random, nextId: () => numb
   return Array.from({ length: pieces.length }, () => pieces.splice(random(pieces.length), 1)[0]).join('\n');
 }
 
-/** Two modules that import each other. The second one runs first, while the constant of the first has no value. */
+/**
+ * Two modules that import each other. The second one runs first, while the constant of the first has no value.
+ * They assign each name of `--node-state`, which the random forms may not do.
+ */
 function writeCycle(first: string, second: string, body: string): [string, string] {
   return [
     `import { early } from './${second}';\nimport type { Absent } from './absent.ts';\nexport * from './${second}';\nexport { early as renamed } from './${second}';
 export const late = 'run';\nexport let role = 'follower';\nexport default function win(next: string) { role = next; return early(); }\n${body}\nlog(win('leader'), typeof Absent);`,
-    `import { late } from './${first}';\nlet hooks: any;\nexport function early() { return hooks?.[late].run(); }\nexport const queue = [early()];`,
+    `import { late } from './${first}';\nlet hooks: any;\nexport function early() { return hooks?.[late].run(); }\nexport const queue = [early()];
+let name = 'first';
+name = 'second';
+log(name);`,
   ];
 }
 
