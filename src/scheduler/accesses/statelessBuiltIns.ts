@@ -13,6 +13,7 @@ export const statelessExports: Readonly<Record<string, 'all' | readonly string[]
   events: 'all',
   fs: 'all',
   'fs/promises': 'all',
+  os: ['arch', 'platform'],
   path: 'all',
   'timers/promises': 'all',
   util: ['format', 'inspect', 'isDeepStrictEqual', 'promisify', 'types'],

@@ -57,6 +57,7 @@ const inConflict: Record<string, Pair> = {
   'moved folder': ["fs.mkdirSync('c/d', { recursive: true });", "fs.renameSync('c', 'e');", "fs.existsSync('c/d');"],
   'hard link': ["fs.writeFileSync('f', ''); fs.linkSync('f', 'g');", "fs.writeFileSync('f', '1');", "fs.readFileSync('g', 'utf8');"],
   'setting of a module': ['', 'EventEmitter.defaultMaxListeners = 10;', 'new EventEmitter().getMaxListeners();'],
+  'variable of the environment': ['', 'process.env.TMP = "a";', 'os.tmpdir();'],
   'field that a built-in reads': ['', 'Error.stackTraceLimit = 10;', 'new Error();'],
   'built-in as data': ['', 'Object.assign(Math, { added: 1 });', 'const n = Math.added;'],
   'built-in that is not listed': ['const a = new util.TextDecoder();', 'a.decode(undefined, { stream: true });', 'a.decode();'],
@@ -95,6 +96,7 @@ const usesOfBuiltIns: Record<string, string> = {
   events: "new EventEmitter().on('a', () => {}).emit('a')",
   fs: "fs.statSync('.').isFile()",
   'fs/promises': 'typeof fs.promises.stat',
+  os: '[os.arch(), os.platform()]',
   path: "path.join('a', 'b')",
   'timers/promises': 'typeof util.promisify(setTimeout)',
   util: "[util.format('%d', 1), util.inspect([]), util.isDeepStrictEqual(1, 1), util.types.isDate(1)]",
@@ -116,7 +118,7 @@ const files = {
 async function runPairs(pairs: readonly Pair[]) {
   const source = `import fs from 'node:fs';
 import { EventEmitter } from 'node:events'; import assert from 'node:assert'; import path from 'node:path'; import util from 'node:util';
-import count from 'counter';
+import count from 'counter'; import os from 'node:os';
 import * as other from './other.mjs';
 import { level } from './other.mjs';
 const steps = []; process.setMaxListeners(0);
