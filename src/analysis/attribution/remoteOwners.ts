@@ -3,7 +3,6 @@
 // Messages of HTTP are not followed: a request has its own span, and a response works for whoever has asked. See `httpExchanges.ts`.
 
 import { eventCode, functionCodes, taskCode, transportCode } from '../../model/codes.ts';
-import { entryOf } from '../../model/entryOf.ts';
 import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
@@ -80,7 +79,10 @@ const receiptsOf = oncePerTrace((trace) => {
   const ofListeners = new Map<TaskIndex, EventIndex>();
   for (let message = 0; message < count; message++) {
     if (receive[message] < 0 || transport[message] === transportCode.http || transport[message] === transportCode.webLock) continue;
-    entryOf(sends, receive[message], () => []).push(send[message]);
+    // Most reads bring one message, and V8 reserves 17 items for the first `push` to an empty array.
+    const earlier = sends.get(receive[message]);
+    if (earlier === undefined) sends.set(receive[message], [send[message]]);
+    else earlier.push(send[message]);
     const task = trace.events.task[receive[message]];
     if (isListener(trace, task)) ofListeners.set(task, Math.min(ofListeners.get(task) ?? Infinity, receive[message]));
   }
