@@ -120,6 +120,7 @@ describe('what a release has stored', () => {
 
   it.each([
     ['a tick of the clock', 'a861978b', 'tick'],
+    ['sleeps that take any time', '57f48281', 'sleeps'],
     ['a socket whose data was not scheduled', 'b60a7be9', 'otherBuffers'],
   ])('replays a schedule with %s', async (_, release, name) => {
     const { code, stderr } = await runCliHere(
