@@ -7,11 +7,12 @@
 // An atomic read follows the write whose value it has got, if both have the same bytes. An operation takes effect at some time between its
 // ticket and `overlap` tickets later, so a read follows each write that was not certainly replaced when the read started.
 
-import { eventCode } from '../../model/codes.ts';
+import { eventCode, transportCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { eventAt, visitEvents } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type ClockIndex, clockOf } from '../clocks/clocks.ts';
 import { edgesUpTo } from '../clocks/crossThreadEdges.ts';
@@ -84,11 +85,11 @@ export function orderSteps(
 function createStarts(clocks: ClockIndex, threads: readonly ThreadIndex[]): (step: MemoryOperation) => Ordered {
   const { trace, edges } = clocks;
   const { events } = trace;
+  const hasUnknownOrigin = findUnknownOrigins(trace);
   const states = threads.map((thread) => {
     const unmatched: number[] = [];
     visitEvents(trace.threads[thread], (event) => {
-      if (events.cause[event] < 0 && (events.kind[event] === eventCode.receive || events.kind[event] === eventCode.join))
-        unmatched.push(event);
+      if (hasUnknownOrigin(event)) unmatched.push(event);
     });
     return { steps: [] as Ordered[], edges: -1, unmatched };
   });
@@ -112,5 +113,16 @@ function createStarts(clocks: ClockIndex, threads: readonly ThreadIndex[]): (ste
     state.edges = edgeCount;
     state.steps.push(own);
     return own;
+  };
+}
+
+/** The arrival of a worker's `transferList` has no cause either. It belongs to no message, and the start of the worker orders it. */
+function findUnknownOrigins({ events, messages }: Trace): (event: EventIndex) => boolean {
+  const ofMessages = new Set<EventIndex>();
+  for (let row = 0; row < messages.count; row++) if (events.cause[messages.receive[row]] < 0) ofMessages.add(messages.receive[row]);
+  return (event) => {
+    if (events.cause[event] >= 0) return false;
+    if (events.kind[event] !== eventCode.receive) return events.kind[event] === eventCode.join;
+    return events.detail[event] !== transportCode.worker || ofMessages.has(event);
   };
 }

@@ -80,10 +80,12 @@ const driver = `
   waitFor(steps.length);`;
 
 it('reports exactly the accesses that race with an earlier one', async () => {
-  const programs = await fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), {
+  const generated = await fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), {
     numRuns: 80,
     seed: Number(process.env.TEST_SEED ?? 1),
   });
+  // The main thread writes before the workers have got their ports.
+  const programs = [[0, 1].map((thread) => ({ thread, reads: [], ...forms.write(0) })), ...generated];
   const lines = programs.flatMap((program, at) => program.map(({ thread, code }) => `[${thread}, ${at}, (a) => ${code}],`));
   const { trace } = loadTrace((await recordSource('laws.mjs', `const steps = [${lines.join('\n')}];${driver}`, ['--variables'])).trace);
   const all = programs.flat();
