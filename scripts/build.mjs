@@ -149,6 +149,7 @@ if (!isDevelopment) {
   await Promise.all(['dist/commandLine.cjs', 'dist/tracer.cjs', 'dist/transform.cjs'].map(rewriteAsAscii));
 }
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
+await copyFile('src/tracer/features/errors/literals/fixedTexts.bin', 'dist/fixedTexts.bin');
 await copyFile('src/cli/library/api.ts', 'dist/library.d.cts');
 await Promise.all(versionedFiles.map(keepIfUnchanged));
 await buildTimeline();

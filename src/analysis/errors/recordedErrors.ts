@@ -99,17 +99,21 @@ export const recordedErrorsOf: (trace: Trace) => readonly RecordedError[] = once
 
 /** An error is described again after a gap, or if its message has changed. A message belongs to the descriptions since the last one. */
 class MessageReader {
-  readonly #waiting = new Map<string, { readonly descriptions: Description[]; hasMessage: boolean }>();
+  readonly #waiting = new Map<string, { readonly descriptions: Description[]; hasMessage: boolean; hasValue: boolean }>();
 
   expect(key: string, description: Description): Description {
     const waiting = this.#waiting.get(key);
-    if (waiting === undefined || waiting.hasMessage) this.#waiting.set(key, { descriptions: [description], hasMessage: false });
+    if (waiting === undefined || waiting.hasMessage)
+      this.#waiting.set(key, { descriptions: [description], hasMessage: false, hasValue: false });
     else waiting.descriptions.push(description);
     return description;
   }
 
-  add(key: string, { depth, text }: Observation<'errorMessage'>): void {
+  add(key: string, { depth, text, isValue }: Observation<'errorMessage'>): void {
     const waiting = this.#waiting.get(key)!;
+    // A value is the whole message, of which a failure writes only the literals.
+    if (waiting.hasValue && !isValue) return;
+    waiting.hasValue = isValue;
     waiting.hasMessage = true;
     for (const description of waiting.descriptions) {
       const { facts, causes } = description;

@@ -34,12 +34,22 @@ export function traceToShare(trace: Trace, { flags }: ParsedOptions, shown: read
   if (flags.has('variables')) return trace;
   const { values, ...others } = trace;
   const observations = trace.observations.filter((each) => each.kind !== 'errorMessage' || !each.isValue);
-  const hasValues = values !== undefined || observations.length < trace.observations.length;
+  const hasValues = values !== undefined || observations.length < trace.observations.length || observations.some(isErrorWithText);
   if (!hasValues && !observations.some(isCallWithArguments)) return trace;
   noteLeftOut(hasValues ? 'values' : 'arguments', shown);
-  return { ...others, observations: observations.map((each) => (isCallWithArguments(each) ? { ...each, words: '' } : each)) };
+  return { ...others, observations: observations.map(withoutPrivateText) };
 }
 
-function isCallWithArguments(observation: Observation): boolean {
+function withoutPrivateText(observation: Observation): Observation {
+  if (observation.kind === 'error') return { ...observation, text: '' };
+  return isCallWithArguments(observation) ? { ...observation, words: '' } : observation;
+}
+
+/** Only the oldest traces have a message there, and it counts as a value. */
+function isErrorWithText(observation: Observation): boolean {
+  return observation.kind === 'error' && observation.text !== '';
+}
+
+function isCallWithArguments(observation: Observation): observation is Observation<'called'> {
   return observation.kind === 'called' && hasArguments(observation.words);
 }

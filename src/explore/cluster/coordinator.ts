@@ -4,7 +4,7 @@ import { type RunRules, truncateEvent } from '../../model/schedule/faults.ts';
 import { instanceRulesOf } from '../../model/schedule/instanceRules.ts';
 import type { Effect, Place, Question, Start, Turn } from '../../model/schedule/lockstep.ts';
 import { type Machine, NotSimulatedError, type RealEnding, type ThreadLine } from '../../model/schedule/machine.ts';
-import { maskDescribedError } from '../../model/texts/errorMessages.ts';
+import { maskErrorMessage } from '../../model/texts/errorMessages.ts';
 import { maskText } from '../../model/texts/secrets.ts';
 import { findFailedTest } from '../failedTest.ts';
 import { Addresses, formatAddress, targetOf } from './addresses.ts';
@@ -224,7 +224,7 @@ export class Coordinator implements LifeListener {
           : this.judge.setState(node, effect);
       case 'uncaught':
         this.#withErrors.add(node);
-        return this.judge.fail('error', maskText(maskDescribedError(effect.error)), node, { place: effect.place });
+        return this.judge.fail('error', maskText(maskErrorMessage({ text: effect.error })), node, { place: effect.place });
       case 'timer':
         return void this.timersMs.push(effect.ms);
       case 'synced':

@@ -9,7 +9,7 @@ import { codeIn, type StoredValue } from '../../model/facts/fields.ts';
 import { valueShapes } from '../../model/facts/spots.ts';
 import type { RecordedRun, RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { maskDescribedError } from '../../model/texts/errorMessages.ts';
+import { maskErrorMessage } from '../../model/texts/errorMessages.ts';
 import { fingerprintFileName, lateMark } from '../../model/texts/fingerprints.ts';
 import { maskCommand, maskSecrets, type TextKind } from '../../model/texts/secrets.ts';
 import { openSource } from '../files/fileBytes.ts';
@@ -75,7 +75,7 @@ function maskManifest(manifest: RunManifest): RunManifest {
   return {
     ...manifest,
     command: maskCommand(command),
-    ...(trigger && { trigger: { ...trigger, detail: maskDescribedError(trigger.detail, { author: 'unknown' }) } }),
+    ...(trigger && { trigger: { ...trigger, detail: maskErrorMessage({ text: trigger.detail }) } }),
   };
 }
 

@@ -1,85 +1,60 @@
-// Applies the rules for the messages of errors to a run whose tracer wrote every message.
+// Applies the rules for the messages of errors to a run of an earlier release.
 //
-// Such a run has a message in each observation `error`. The steps of the error follow it closely, so its frame and the next one show
-// whether it can belong to a failure. Such a message is masked, and any other one is left out. It also loses the input
-// that it repeats from an error in its frame or the previous one.
+// A trace has no code, so nothing tells which parts of its messages are literals. Each message therefore counts as a value, which exports
+// leave out. The oldest tracers wrote the message of every error into its observation `error`. The steps of the error follow it closely,
+// so its frame and the next one show whether it can belong to a failure. Such a message loses its quotes, and any other one is dropped.
 
 import { markCode, ownerCodes } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, type ObservationKind, observationTypes } from '../../model/facts/observations.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import {
-  type Author,
-  type ErrorMessage,
-  isOfPlatform,
-  maskDescribedError,
-  maskErrorMessage,
-  maskQuotedInput,
-  mayQuoteInput,
-} from '../../model/texts/errorMessages.ts';
+import { maskErrorMessage, maskFailedCommand } from '../../model/texts/errorMessages.ts';
+import { mask } from '../../model/texts/secrets.ts';
 import { activityOutcomes, isAlarm } from '../../model/vocabulary.ts';
-import { op, recordLayouts } from '../../model/wire/opcodes.ts';
+import { op } from '../../model/wire/opcodes.ts';
 import { ignoredRecords, RecordReader } from '../../model/wire/readRecords.ts';
 import type { Records } from '../../model/wire/records.ts';
 import type { TextRewriter } from './rewriteTexts.ts';
 
 const textPosition = observationTypes.error.fields.names.indexOf('text');
-const namePosition = recordLayouts.activityEnd.fields.indexOf('text');
-/** Bounds the work for each message. */
-const maxEarlier = 32;
+const valuePosition = observationTypes.errorMessage.fields.names.indexOf('isValue');
 const storedIds = { site: (id: number) => id, promise: (id: number) => id };
 
-/** An error of the platform, or a command that has failed. */
-interface Quoting extends ErrorMessage {
-  readonly error: number;
-  readonly isAssertion: boolean;
-}
+/** From the first quote to the last, because a value can contain quotes. The apostrophe of `doesn't` is none. */
+const quotedText = /(["`]|(?<![a-z])')(?:[\s\S]*(?=\1)|[\s\S]*)/i;
+const quotedName = /^.[A-Za-z_$#.-]{1,40}$/;
 
-/** Rewrites the messages in the frame at this position. Its neighbors are read only if it has one. */
-export function createMessageRewriter(frames: readonly Frame[], at: number): Pick<TextRewriter, 'maskError' | 'maskRecord'> {
+/** Rewrites the messages in the frame at this position. Its neighbor is read only if it has one. */
+export function createMessageRewriter(frames: readonly Frame[], at: number): Pick<TextRewriter, 'maskObservation' | 'maskRecord'> {
   let unhandled: ReadonlySet<number> | undefined;
-  let quoting: readonly Quoting[] | undefined;
-  const findEarlier = (isWanted: (each: Quoting) => boolean): readonly ErrorMessage[] => {
-    quoting ??= findQuoting(frames.slice(Math.max(0, at - 1), at + 1));
-    return quoting.filter(isWanted).slice(-maxEarlier);
+  const maskError = (fields: readonly StoredValue[]): readonly StoredValue[] => {
+    const { error, className, text } = decode('error', fields);
+    if (text === '') return fields;
+    unhandled ??= findUnhandled(frames.slice(at, at + 2));
+    return fields.with(textPosition, unhandled.has(error) ? maskQuotes(maskErrorMessage({ text }), className) : '');
   };
   return {
-    maskError(fields) {
-      const { error, className, errorCode, text } = decode('error', fields);
-      if (text === '') return fields;
-      unhandled ??= findUnhandled(frames.slice(at, at + 2));
-      if (!unhandled.has(error)) return fields.with(textPosition, '');
-      const earlier = findEarlier((each) => each.error <= error);
-      return fields.with(textPosition, maskErrorMessage({ text, author: authorOf(className, errorCode), earlier }));
+    maskObservation(code, fields) {
+      if (code === observationTypes.error.code) return maskError(fields);
+      return code === observationTypes.errorMessage.code ? asValue(fields) : fields;
     },
-    maskRecord(text, opcode, markKind, field) {
-      if (opcode === op.mark && isAlarm(markKind)) return maskDescribedError(text, { author: 'unknown', earlier: findEarlier(() => true) });
-      if (opcode !== op.activityEnd || text === '') return text;
-      // The detail can be the assertion of a test, whose values stay.
-      const earlier = field > namePosition ? findEarlier(({ isAssertion }) => !isAssertion) : [];
-      return maskQuotedInput({ text, author: 'program', earlier });
+    maskRecord(text, opcode, markKind) {
+      if (opcode === op.mark && isAlarm(markKind)) return maskErrorMessage({ text });
+      return opcode === op.activityEnd ? maskFailedCommand({ text }) : text;
     },
   };
 }
 
-function authorOf(className: string, errorCode: string): Author {
-  return isOfPlatform(className, errorCode) ? 'platform' : 'unknown';
+function maskQuotes(text: string, className: string): string {
+  const isProperty = (quoted: string): boolean => className === 'TypeError' && quotedName.test(quoted);
+  return text.replace(quotedText, (quoted, quote: string) => (isProperty(quoted) ? quoted : quote + mask));
 }
 
-/** The errors whose input a later message may repeat, each text once. */
-function findQuoting(frames: readonly Frame[]): readonly Quoting[] {
-  const found = new Map<string, Quoting>();
-  readFrames(frames, {
-    ...ignoredRecords,
-    observation(_time, kind, _site, fields) {
-      if (kind !== observationTypes.error.code) return;
-      const { error, className, errorCode, text } = decode('error', fields);
-      const message = { text, author: authorOf(className, errorCode), error, isAssertion: errorCode === 'ERR_ASSERTION' };
-      if (mayQuoteInput(message) && !found.has(text)) found.set(text, message);
-    },
-  });
-  return [...found.values()];
+/** A record leaves out its last fields if they are empty. */
+function asValue(fields: readonly StoredValue[]): readonly StoredValue[] {
+  const { text } = decode('errorMessage', fields);
+  return text === '' ? fields : [...fields.slice(0, valuePosition), 1];
 }
 
 /** The ids of the errors that may be the reason for a failure, or that a failed activity had while no other one was open. */

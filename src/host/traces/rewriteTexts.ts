@@ -14,10 +14,10 @@ export interface TextRewriter {
   readonly mask: Mask;
   /** For the fields of the observation `value`, which `mask` does not get. */
   readonly maskValue: (fields: readonly StoredValue[]) => readonly StoredValue[];
-  /** For the fields of the observation `error`, before `mask` gets them. */
-  readonly maskError?: (fields: readonly StoredValue[]) => readonly StoredValue[];
-  /** For a text of any other record, before `mask` gets it. `markKind`: only for a mark. `field`: its position in the record. */
-  readonly maskRecord?: (text: string, opcode: number, markKind: number, field: number) => string;
+  /** For the fields of any other observation, before `mask` gets them. */
+  readonly maskObservation?: (code: number, fields: readonly StoredValue[]) => readonly StoredValue[];
+  /** For a text of any other record, before `mask` gets it. `markKind`: only for a mark. */
+  readonly maskRecord?: (text: string, opcode: number, markKind: number) => string;
 }
 
 /** Replaces the bytes from `start` up to the position of the reader. */
@@ -56,18 +56,17 @@ function rewriteRecord(input: ByteReader, rewriter: TextRewriter, replace: Repla
   const layout = layouts.get(stored);
   if (layout === undefined) throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `expected a record, found opcode ${stored}`);
   let lastByte: number | undefined;
-  const rewriteText = (field: number): void => {
+  const rewriteText = (): void => {
     const start = input.at;
     const text = input.text();
-    const shown = rewriter.maskRecord?.(text, layout.opcode, lastByte ?? -1, field) ?? text;
+    const shown = rewriter.maskRecord?.(text, layout.opcode, lastByte ?? -1) ?? text;
     const masked = maskRecordText(rewriter.mask, layout.opcode, shown, lastByte);
     if (masked !== text) replace(start, encodeText(masked));
   };
-  for (let field = 0; field < layout.fields.length; field++) {
-    const type = layout.fields[field]!;
-    if (type === 'text') rewriteText(field);
+  for (const type of layout.fields) {
+    if (type === 'text') rewriteText();
     else if (type === 'byte') lastByte = input.byte();
-    else if (type === 'sites') rewriteSites(input, () => rewriteText(field), stored === op.sourceFile);
+    else if (type === 'sites') rewriteSites(input, rewriteText, stored === op.sourceFile);
     else skip(input, type);
   }
 }
@@ -83,13 +82,13 @@ function rewriteSites(input: ByteReader, rewriteName: () => void, hasFacts: bool
   }
 }
 
-function rewriteObservation(input: ByteReader, { mask, maskValue, maskError }: TextRewriter, replace: Replace): void {
+function rewriteObservation(input: ByteReader, { mask, maskValue, maskObservation }: TextRewriter, replace: Replace): void {
   skip(input, 'time');
   const code = input.unsigned();
   skip(input, 'unsigned');
   const start = input.at;
   const fields = readValues(input);
-  const shown = code === observationTypes.error.code ? (maskError?.(fields) ?? fields) : fields;
+  const shown = maskObservation?.(code, fields) ?? fields;
   const rewritten =
     code === observationTypes.value.code
       ? maskValue(fields)

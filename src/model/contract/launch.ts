@@ -248,7 +248,10 @@ interface SingleManifest {
 }
 
 /** Raise it when a rule is added that a reader can apply to stored records. */
-export const maskingEdition = 2;
+export const maskingEdition = 3;
+
+/** Beside the preload: the hashes of the texts with which native code and database servers word their errors. */
+export const fixedTextsFileName = 'fixedTexts.bin';
 
 /** What a reader knows about a running program beyond its records. */
 export type Present = Required<Pick<RunManifest, 'savedNs' | 'endlessStalls'>>;

@@ -24,19 +24,23 @@ export function hasArguments(words: unknown): boolean {
   return typeof words === 'string' && words.includes('(');
 }
 
-/** The message of an error that the program has handled. */
+/** A whole message, which `--variables` or an earlier release has recorded. */
 function isMessageAsValue(kind: number, fields: readonly StoredValue[]): boolean {
   const { code, fields: layout } = observationTypes.errorMessage;
   return kind === code && Boolean(fields[layout.names.indexOf('isValue')]);
 }
 
-/** Notes what it has seen. */
-function createFinder(): Records & { found: PrivateData | null } {
+const errorTextPosition = observationTypes.error.fields.names.indexOf('text');
+
+/** Notes what it has seen. `isError`: the value is the `text` of an `error`, which only the oldest traces have. */
+function createFinder(): Records & { found: PrivateData | null; isError: boolean } {
   return {
     ...ignoredRecords,
     found: null,
+    isError: false,
     observation(_time, kind, _site, fields) {
-      if (valueCodes.has(kind) || isMessageAsValue(kind, fields)) this.found = 'values';
+      this.isError = kind === observationTypes.error.code && Boolean(fields[errorTextPosition]);
+      if (this.isError || valueCodes.has(kind) || isMessageAsValue(kind, fields)) this.found = 'values';
       else if (kind === observationTypes.called.code && hasArguments(fields[0])) this.found ??= 'arguments';
     },
   };
@@ -80,6 +84,13 @@ function replaceValues(payload: Uint8Array): Uint8Array {
   for (let at = 0; at < payload.length;) {
     finder.found = null;
     const end = unlessDamaged(() => reader.read(payload, finder, at, at + 1));
+    if (end !== null && finder.found === 'values' && finder.isError) {
+      const kept = withoutErrorText(payload.subarray(at, end));
+      output.set(kept, length);
+      length += kept.length;
+      at = end;
+      continue;
+    }
     // Unreadable bytes may hold values. The opcode alone lets a reader find the damage at the same record.
     const keptEnd = end === null ? at + 1 : (endOfKept(payload, at, finder.found) ?? end);
     while (at < keptEnd) output[length++] = payload[at++]!;
@@ -90,6 +101,18 @@ function replaceValues(payload: Uint8Array): Uint8Array {
     at = end ?? payload.length;
   }
   return output.subarray(0, length);
+}
+
+/** The same observation `error`, with an empty `text`. A field is a number, which is 1 if a text follows. */
+function withoutErrorText(record: Uint8Array): readonly number[] {
+  const input = new ByteReader(record, 1);
+  // The time, the kind, the site and the number of fields.
+  for (let rest = 4; rest > 0; rest--) input.unsigned();
+  for (let field = 0; field < errorTextPosition; field++) if (input.unsigned() === 1) input.text();
+  input.unsigned();
+  const start = input.at;
+  input.text();
+  return [...record.subarray(0, start), 0, ...record.subarray(input.at)];
 }
 
 /** After its opcode, an observation has its time, its kind and its site. A value keeps the first of these numbers, and a call all. */

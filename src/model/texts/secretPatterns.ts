@@ -3,8 +3,9 @@
 /** A mail address, but not a version or the scale of an image, as in `lodash@4.17.21` and `logo@2x.png`. */
 const mailAddress = String.raw`[\w.%+'-]{1,64}(?:@|%40)(?!\d+x\.|\d+\.\d+\.)[\w.-]{1,200}\.[A-Za-z]{2,24}`;
 const tokenStart = String.raw`gh[opsru]_|github_pat_|glpat-|npm_(?=[A-Za-z\d]{10})|[sr]k_live_|[sr]k_test_|whsec_|sk-proj-|sk-ant-|AKIA|ASIA(?=[A-Z\d]{16})|AIza|xox[abprs]-|hf_(?=[A-Za-z]{30})|sk-(?=[A-Za-z\d]{32})|SG\.(?=[\w-]{22}\.)|ya29\.`;
-/** The last word of a name whose value is a secret in any text. Not `pass` and `key`, which programs print for other things. */
-const secretLabel = '(?:pass(?:word|wd|phrase)|secret|token|(?:api|access|secret|private)[-_.]?key|authorization|cookie)';
+/** The last word of a name whose value is a secret in any text. Programs also print `pass:` and `key` for other things. */
+const secretLabel =
+  '(?:pass(?:word|wd|phrase)|(?<![a-z])(?:pass(?==)|pwd(?![:=] ?/))|secret|token|(?:api|access|secret|private)[-_.]?key|authorization|cookie)';
 
 type PatternName =
   | 'secretName'
@@ -26,6 +27,8 @@ type PatternName =
   | 'query'
   | 'queryValue'
   | 'labeledValue'
+  | 'endsWithLabel'
+  | 'quotedField'
   | 'cookies'
   | 'basicCredentials'
   | 'wordOrNumber'
@@ -35,25 +38,7 @@ type PatternName =
   | 'segment'
   | 'mailAddress'
   | 'mailAddresses'
-  | 'quotedName'
-  | 'quote'
-  | 'wordOfStatement'
-  | 'rowValues'
-  | 'quotedWord'
-  | 'parameterName'
-  | 'plainName'
-  | 'filePath'
-  | 'bareInput'
-  | 'symbolDescription'
-  | 'receivedArgument'
-  | 'resolvedValue'
-  | 'jsonText'
-  | 'jsonLetter'
-  | 'itemSeparator'
-  | 'wordCharacter'
   | 'cardNumber'
-  | 'listedValues'
-  | 'leadingStatement'
   | 'randomText'
   | 'dateWithTime'
   | 'openShape';
@@ -79,7 +64,7 @@ const written: Record<PatternName, RegExp> = {
 
   /** Every text with a secret of a known shape matches. Most texts need no other pattern. */
   partOfShape: new RegExp(
-    String.raw`@|%40|[?#;&][^\s?#;&=]{0,130}=|/[\w.~:%+=-]{10}|${secretLabel}s?[\\"']{0,2}[ :=]|bearer |basic |eyJ|PRIVATE KEY|\b(?:${tokenStart})`,
+    String.raw`@|%40|[?#;&][^\s?#;&=]{0,130}=|/[\w.~:%+=-]{10}|${secretLabel}s?[\\"']{0,2}[ :=]|[:>] ?\\?["'\x60]|bearer |basic |eyJ|PRIVATE KEY|\b(?:${tokenStart})`,
     'i',
   ),
   /** Tokens of well-known services, JSON Web Tokens, and a long word after `Bearer`. */
@@ -101,6 +86,10 @@ const written: Record<PatternName, RegExp> = {
     String.raw`((${secretLabel})(?:\\?["']? ?[:=] ?|(?<=--[\w-]{1,60}) (?!-))(?:\\?["'])?(?:(?:Basic|Bearer|Token) )?)((?<=")[^"\\\n]+|(?<=')[^'\\\n]+|[^\s"'\\&]*[^\s"'\\&,;)}\]])`,
     'gi',
   ),
+  /** A name whose value `labeledValue` finds. */
+  endsWithLabel: new RegExp(`${secretLabel}$`, 'i'),
+  /** `pass: 'x'` or `"jwt":"x"`, as objects are printed. The groups: all before the value, its name, and the value. */
+  quotedField: /((?<![\w.-])([\w.-]{1,60})\\?["']?(?::| =>) ?\\?["'`])((?<=")[^"\\\n]+|(?<=')[^'\n]+|(?<=`)[^`\n]+)/g,
   /** All values after the name of a header with cookies: in a line, in an array of such lines, or in an object. The group is the name. */
   cookies:
     /(cookies?\\?["']?(?: ?[:=]| =>) ?(?:\[\s{0,40})?\\?["']?)(?:(?<=\[\s{0,40}\\?["'])(?:(?!\\?["']\s{0,40}\])[^\]]){1,8000}|(?<=["'])[^\s=;"']{1,200}=(?:="[^"\s]{0,4000}"|[^"'\\\n])+|[^\s=;"'{]{1,200}=[^\s;]*(?:; ?[^\s=;]{1,200}(?:=[^\s;]*)?)+|(?:\[Object: null prototype\] )?\{[^{}]{2,8000}\})/gi,
@@ -121,46 +110,6 @@ const written: Record<PatternName, RegExp> = {
   mailAddresses: new RegExp(`(?!')${mailAddress}`, 'g'),
   /** Of 13 to 19 digits, perhaps in groups. Times in milliseconds start with 1, which no card does. */
   cardNumber: /(?<![\w.-])[2-6](?:[ -]?\d){12,18}(?![\w-]|\.\d)/g,
-
-  /** In the message of a database: a quoted name with the word for what it names, or a word that `wordOfStatement` has checked. */
-  quotedName:
-    /\b(?:relation|table|column|constraint|for key|index|schema|database|function|sequence|field|fields:|path|model) \(?["'`][\w.$]{1,130}["'`](?:, ?`\w{1,64}`){0,16}\)?|\bnear "[^"\s]{1,64}"(?=$|:)/gi,
-  /** A word that a database has not understood. It can be a name, or a value that lacks its quotes. */
-  wordOfStatement:
-    /(?<=\bno such column: "?)[^"]+|(?<=\bUnknown column ')[^']+|(?<=\bcolumn ")[^"]{1,200}(?=" does not exist)|(?<=\bnear ")[^"\s]{2,64}(?="(?:$|:))/,
-  /** The values of a key or a row in the details of Postgres. Without a closing parenthesis, the message was cut. */
-  rowValues: /(?<=\bKey \([^\n]{1,200}\)=\(|\bFailing row contains \()(?:[\s\S]*(?=\))|[\s\S]*)/,
-  /** Not the apostrophe of `doesn't`. */
-  quote: /["`]|(?<![a-z])'|'(?![a-z])/gi,
-  /** Values without quotes: a document, and the parameters of a statement. The group is what precedes them. */
-  listedValues: /(\{|\bparams: )[\s\S]*/,
-  /** Query builders put the statement, with its values, before the message of the server. */
-  leadingStatement: /^(?:select|insert|update|delete|with|replace|call)\b[\s\S]* - |(?<=^Failed query: )[\s\S]*/i,
-  /** The groups: the quote, and what it encloses. */
-  quotedWord: /(?<![\w"'`])(["'`])([^"'`\n]{0,300})\1(?![\w"'`])/g,
-  /** How Node.js names a parameter of its own functions, a module or an export. */
-  parameterName:
-    /\bThe (?:"[\w.[\]]{1,60}"(?= argument| property)|(?:argument|property|value of) ["'][\w.[\]]{1,60}["'](?= is | must ))|\b(?:module|package|export named|subpath) '[^'\s]{1,300}'/g,
-  plainName: /^[A-Za-z_$#.-]{1,40}$/,
-  filePath: /^(?:\.{0,2}\/|file:|node:|[A-Za-z]:\\)[^+=]*$/,
-  /** Input that V8 or Node.js puts into a message without quotes. */
-  bareInput:
-    /(?<=^Cannot convert )[\s\S]+(?= to a BigInt)|(?<=^Invalid regular expression: \/)[\s\S]+(?=\/[a-z]{0,8}: )|(?<=^Iterator value )[\s\S]+(?= is not an entry)|(?<=^Cannot use 'in' operator to search for '[^']{0,200}' in )(?!undefined$|null$)[\s\S]+|(?<=^Failed to parse URL from |^Invalid URL: )(?!undefined)[\s\S]+|(?<=^(?:Invalid|Unknown) [\w -]{1,40}: )(?!undefined|["'`])\S+$/,
-  /** V8 prints any symbol in this form, with parentheses instead of quotes. Not a well-known one. */
-  symbolDescription: /(?<=\bSymbol\()(?!Symbol\.\w{1,30}\))(?:[\s\S]+(?=\))|[^)]+$)/,
-  /** The argument that a function of Node.js has refused, unless the message names only its type. */
-  receivedArgument:
-    /(?<=\bReceived type \w{1,10} \()(?:[\s\S]*(?=\))|[\s\S]*)|(?<=(?:\bmust be [^\n]{0,300}|\bis invalid|\bis out of range)\. Received )(?!type |undefined|null|NaN|an instance of|function |-?\d{1,3}\b(?!_))[\s\S]+/,
-  /** What a resolver has returned or thrown, if GraphQL can't use it. */
-  resolvedValue:
-    /(?<=\bcannot represent [\w -]{0,40}value: |\bExpected value of type "\w{1,200}" but got: |\bUnexpected error value: |" was resolved to a type |\bExpected `\w{1,200}\.(?:serialize|coerceOutputValue)\(|\bat runtime for field "[\w.]{1,400}" with value |\bmust return Async Iterable\. Received: )[\s\S]+/,
-  /** The text that `JSON.parse` has refused, and the letter or digit at which it has stopped. */
-  jsonText:
-    /(?<=^[^"]{0,300}"|token '"', (?:\.\.\.)?")(?<!token '")(?!(?:undefined|\[object Object\])" is not)[\s\S]+(?="(?:\.\.\.)? is not valid JSON)/,
-  jsonLetter: /(?<=Unexpected token ')[\p{L}\d](?=')/u,
-  /** Between the values of a row, the words of a command, or the parts of a login. */
-  itemSeparator: /[\s,:="']+/,
-  wordCharacter: /\w/,
 
   /** Hexadecimal digits, a UUID, letters mixed with digits, letters of mixed case that form no words, or too many letters for a word. */
   randomText:

@@ -6,7 +6,7 @@
 import { contentKey } from '../contentKey.ts';
 import { minSecretLength } from './fingerprints.ts';
 import { KnownSecrets } from './knownSecrets.ts';
-import { isSecret, secretsOfVariable } from './secretNames.ts';
+import { isSecret, namesSecretValue, secretsOfVariable } from './secretNames.ts';
 import { patterns } from './secretPatterns.ts';
 import { decodeBase64, spellingsOf } from './spellings.ts';
 
@@ -160,7 +160,15 @@ function maskShapes(text: string, kind: TextKind): string {
   if (masked.includes('@')) masked = maskLogins(masked);
   if (masked.includes('=')) masked = maskParameters(masked);
   if (patterns.partOfPath.test(masked)) masked = maskPaths(masked, kind);
-  return kind === 'text' ? masked.replaceAll(patterns.labeledValue, maskLabeledValue) : masked;
+  if (kind !== 'text') return masked;
+  if (patterns.partOfName.test(masked)) masked = masked.replaceAll(patterns.quotedField, maskQuotedField);
+  return masked.replaceAll(patterns.labeledValue, maskLabeledValue);
+}
+
+/** A printed object has the names of the code, so the rule for the names of variables applies. */
+function maskQuotedField(all: string, start: string, name: string, value: string): string {
+  const isLabeled = patterns.endsWithLabel.test(name);
+  return !isLabeled && value.length >= minSecretLength && namesSecretValue(name) ? start + mask : all;
 }
 
 /** The credentials of RFC 7617 are `user:password` in Base64. An ordinary word, as in "Basic Operations", decodes to no such text. */

@@ -2,58 +2,37 @@
 
 import { atob } from 'node:buffer';
 import { attempt } from '../../model/attempt.ts';
-import {
-  type Author,
-  type ErrorMessage,
-  failedCommand,
-  isOfPlatform,
-  maskErrorMessage,
-  maskQuotedInput,
-  mayQuoteInput,
-  type SourceText,
-} from '../../model/texts/errorMessages.ts';
-import { textsInFields } from './errorFields.ts';
+import { type MessageText, maskErrorMessage } from '../../model/texts/errorMessages.ts';
 import { isProxy } from './intrinsics.ts';
 import { util } from './nodeUtil.ts';
 import { dataProperty, isObject } from './properties.ts';
 
+export interface ErrorMessage extends MessageText {
+  /** The texts of the error that a trace has anyway, such as its code. */
+  readonly fields: readonly string[];
+}
+
 /** Maximum length of a description, in UTF-16 units. */
-const maxTextLength = 500;
+export const maxTextLength = 500;
 /** A message is masked before it is cut, so that the cut divides no secret. */
 const maxReadLength = 4000;
 /** How many errors are followed from one to its cause. */
 const maxCauses = 4;
-const maxRecentMessages = 8;
-/** The errors of Node.js, Chai and Vitest have the first, and those of Jest and Playwright the second. */
-const assertionFields = ['expected', 'matcherResult'];
-/** Those of Postgres, MySQL, `node:sqlite` and Prisma, and the statement that mappers add. */
-const databaseFields = ['routine', 'sqlState', 'errstr', 'clientVersion', 'sql', 'query'];
-/** The base classes of the clients whose errors have no such field. */
-const databaseClasses = ['MongoError', 'MongooseError', 'SqliteError', 'LibsqlError', 'ReplyError', 'ErrorReply', 'DriverAdapterError'];
+const maxNameLength = 128;
+const maxIssues = 8;
 const { isNativeError, isUint8Array } = util.types;
 const errorPrototype: object = Error.prototype;
 // Captured at startup, because the program may replace the getters.
 const domProperties = captureDomProperties();
 
-/** The last messages with input, the newest first. Programs copy that input into errors of their own. */
-let recentMessages: readonly ErrorMessage[] = [];
-let runsTests = false;
-let source: SourceText | undefined;
-
-/** From now on, the quoted words of this source stay readable in this thread. */
-export function keepWordsOf(programSource: SourceText): void {
-  source = programSource;
-}
-
-/** From now on, the messages of assertions keep their values in this thread. */
-export function keepAssertedValues(): void {
-  runsTests = true;
-}
-
-/** `TypeError: x is not a function`, with its message masked. */
-export function describeError(error: unknown): string {
+/**
+ * `TypeError: x is not a function`
+ * @param textOf - returns the message of an error as it may be recorded. By default, the error counts as printed.
+ */
+export function describeError(error: unknown, textOf: (error: unknown) => string = printedTextOf): string {
+  const describeSingle = (each: unknown): string => (isObject(each) ? `${nameError(each)}: ${textOf(each)}` : textOf(each));
   const [last, ...suppressed] = containedErrors(error);
-  if (last === undefined) return describeSingle(error);
+  if (last === undefined) return describeSingle(error).slice(0, maxTextLength);
   const text = `${nameError(error)}: ${describeSingle(last)}, after ${suppressed.map(describeSingle).join(', after ')}`;
   return text.slice(0, maxTextLength);
 }
@@ -67,18 +46,13 @@ export function containedErrors(error: unknown): readonly unknown[] {
   return errors.length === 0 ? [] : [...errors, rest];
 }
 
-function describeSingle(error: unknown): string {
-  const message = maskedTextOf(readMessages(error)[0]!);
-  return isObject(error) ? `${nameError(error)}: ${message}`.slice(0, maxTextLength) : message;
+function printedTextOf(error: unknown): string {
+  return maskedTextOf(readMessage(error));
 }
 
-export function maskedTextOf(message: ErrorMessage): string {
-  return maskErrorMessage(message, source).slice(0, maxTextLength);
-}
-
-/** For the message that a test runner has read from an error. It can have any length, and still has its secrets. */
-export function withoutQuotedInput(error: unknown, text: string): string {
-  return maskQuotedInput({ ...readMessages(error)[0]!, text }, source);
+/** The whole message, without its secrets. */
+export function maskedTextOf(message: MessageText): string {
+  return maskErrorMessage(message).slice(0, maxTextLength);
 }
 
 /** The error, followed by its causes or by the errors that it contains. */
@@ -92,46 +66,37 @@ export function chainOf(error: unknown): readonly unknown[] {
   return chain;
 }
 
-/** The unmasked message of each error in {@link chainOf}. They don't retain the errors. */
-export function readMessages(error: unknown): readonly ErrorMessage[] {
-  const messages: ErrorMessage[] = [];
-  // The innermost first, because the others may repeat its input.
-  for (const link of chainOf(error).toReversed()) {
-    const message = readMessage(link);
-    messages.unshift({ ...message, earlier: recentMessages });
-    remember(withFields(message, link));
-    const detail = dataProperty(link, 'detail');
-    if (message.author === 'database' && typeof detail === 'string')
-      remember({ text: copyStart(detail, maxReadLength), author: 'database' });
-  }
-  return messages;
-}
-
-function readMessage(error: unknown): ErrorMessage {
+/** The unmasked message. It doesn't retain the error. */
+export function readMessage(error: unknown): ErrorMessage {
   const whole = messageOf(error);
-  const message = { text: copyStart(whole, maxReadLength), author: authorOf(error) };
+  const fields = [...Object.values(namesIn(error)), addressIn(error)].filter((field) => field !== '');
+  const message = { text: copyStart(whole, maxReadLength), fields };
   const commandEnd = findEndOfCommand(error, whole);
   return commandEnd === undefined ? message : { ...message, commandEnd };
 }
 
-/** The error of a system call quotes only a path, but can hold the arguments of a command. What the message has, its own rules decide. */
-function withFields(message: ErrorMessage, error: unknown): ErrorMessage {
-  if (!mayQuoteInput(message) && dataProperty(error, 'syscall') === undefined) return message;
-  const fields = textsInFields(error).map((field) => copyStart(field, maxReadLength));
-  return { ...message, fields: fields.filter((field) => !message.text.includes(field)) };
+/** The code of an error, and what a database has named in it. Each is empty if the error lacks it. */
+export function namesIn(error: unknown): Readonly<Record<'errorCode' | 'table' | 'constraint', string>> {
+  return {
+    errorCode: nameIn(error, 'code'),
+    table: nameIn(error, 'table') || nameIn(error, 'table_name'),
+    constraint: nameIn(error, 'constraint') || nameIn(error, 'constraint_name'),
+  };
 }
 
-/** A program can repeat the command line of a child that has failed without throwing its error, as in a callback of `exec`. */
-export function rememberFailedCommand(line: string): void {
-  const text = copyStart(failedCommand + line, maxReadLength);
-  remember({ text, author: 'program', commandEnd: text.length });
+/** A code or a name. Anything else in such a property can be data, which `--no-output` must not record. */
+function nameIn(error: unknown, property: string): string {
+  const value = dataProperty(error, property);
+  if (typeof value === 'number') return String(value);
+  return typeof value === 'string' && value.length <= maxNameLength && /^[\w.$-]+$/.test(value) ? value : '';
 }
 
-function remember(message: ErrorMessage): void {
-  const { text, fields = [] } = message;
-  const isSame = (other: ErrorMessage): boolean => other.text === text && fields.every((field) => other.fields?.includes(field));
-  if ((!mayQuoteInput(message) && fields.length === 0) || recentMessages.some(isSame)) return;
-  recentMessages = [message, ...recentMessages.slice(0, maxRecentMessages - 1)];
+/** The server in the error of a system call, such as `127.0.0.1:5432`. */
+function addressIn(error: unknown): string {
+  const address = dataProperty(error, 'address');
+  const port = dataProperty(error, 'port');
+  const isOfSystem = dataProperty(error, 'syscall') !== undefined;
+  return isOfSystem && typeof address === 'string' && typeof port === 'number' ? `${address}:${port}` : '';
 }
 
 /** A copy, because a slice would keep the whole text in memory. */
@@ -149,25 +114,26 @@ function findEndOfCommand(error: unknown, message: string): number | undefined {
   return typeof output === 'string' && message.endsWith(`\n${output}`) ? message.length - output.length - 1 : undefined;
 }
 
-function authorOf(error: unknown): Author {
-  if (runsTests && isAssertion(error)) return 'test';
-  if (isOfDatabase(error)) return 'database';
-  const code = dataProperty(error, 'code');
-  // A test runner passes on a plain copy of an error, which has the class in `name`.
-  const className = isError(error) ? nameError(error) : dataProperty(error, 'name');
-  const isPlatform = isOfPlatform(typeof className === 'string' ? className : '', typeof code === 'string' ? code : '');
-  return isPlatform || isDomException(error) ? 'platform' : 'program';
-}
-
-function isAssertion(error: unknown): boolean {
-  return isObject(error) && !isProxy(error) && assertionFields.some((field) => Object.hasOwn(error, field));
-}
-
-/** Of a primitive, its text. */
+/** The text of a primitive, or the message of an error. Empty if only a getter of the program has it. */
 export function messageOf(error: unknown): string {
   if (!isObject(error)) return String(error);
   const message = dataProperty(error, 'message');
-  return typeof message === 'string' ? message : (readDomException(error, 'message') ?? '');
+  if (typeof message === 'string') return message;
+  return readDomException(error, 'message') ?? itemsIn(error, 'issues').map(describeIssue).join('; ');
+}
+
+/** Validators that follow Standard Schema list `issues`, from which a getter may compute the message. Returns `user.age: too small`. */
+function describeIssue(issue: unknown): string {
+  const message = dataProperty(issue, 'message');
+  if (typeof message !== 'string') return '';
+  const keys = itemsIn(issue, 'path').filter((key) => typeof key === 'string' || typeof key === 'number');
+  return keys.length === 0 ? message : `${keys.join('.')}: ${message}`;
+}
+
+function itemsIn(owner: unknown, property: string): readonly unknown[] {
+  const list = dataProperty(owner, property);
+  if (isProxy(list) || !Array.isArray(list)) return [];
+  return Array.from({ length: Math.min(list.length, maxIssues) }, (_, at) => dataProperty(list, at));
 }
 
 /** Also an error of another realm, and one whose class is written as a function. */
@@ -179,13 +145,6 @@ export function isError(value: unknown): boolean {
 function causeOf(error: unknown): unknown {
   const wrapped = dataProperty(error, 'cause') ?? dataProperty(error, 'original') ?? dataProperty(error, 'driverError');
   return wrapped ?? dataProperty(dataProperty(error, 'errors'), 0);
-}
-
-/** Whether it has what the errors of database clients have, or wraps such an error. */
-function isOfDatabase(error: unknown): boolean {
-  const hasField = (link: unknown): boolean => databaseFields.some((field) => dataProperty(link, field) !== undefined);
-  const hasClass = (link: unknown): boolean => prototypeChain(link).some((object) => databaseClasses.includes(ownClassName(object)));
-  return chainOf(error).some((link) => hasField(link) || hasClass(link));
 }
 
 function isDomException(error: unknown): boolean {

@@ -25,6 +25,12 @@ export interface ErrorPlace {
   readonly callee?: string;
 }
 
+export interface ErrorStack {
+  readonly frames: readonly Frame[];
+  /** Whether the frames come from a stack that was already formatted. */
+  readonly isText: boolean;
+}
+
 /** Frames of the user's code on the current stack. */
 export interface RunningCode {
   readonly innermost: Frame | undefined;
@@ -53,12 +59,21 @@ export class ErrorPlaces {
 
   /** The topmost frames in user code, or one in a package if there is none. */
   find(error: unknown, recordsMessages: boolean, count: number): readonly ErrorPlace[] {
-    if (typeof error !== 'object' || error === null || isProxy(error)) return [];
+    return this.placesIn(this.stackOf(error, recordsMessages), count);
+  }
+
+  stackOf(error: unknown, recordsMessages: boolean): ErrorStack {
+    if (typeof error !== 'object' || error === null || isProxy(error)) return { frames: [], isText: false };
     const stack = this.#readStack(error);
     const isText = typeof stack === 'string';
     const frames = isText
       ? parseSyntaxErrorExcerpt(stack).concat(this.#parseStack(stack, error, recordsMessages))
       : stack.flatMap((site) => this.#callSites.corrector.locate(site) ?? []);
+    return { frames, isText };
+  }
+
+  /** As {@link find}, for a stack that has been read. */
+  placesIn({ frames, isText }: ErrorStack, count: number): readonly ErrorPlace[] {
     let inPackage: ErrorPlace | undefined;
     const places: ErrorPlace[] = [];
     for (let index = 0; index < frames.length && places.length < count; index++) {

@@ -9,7 +9,6 @@ import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import { bindingWithoutWarning, processHandles } from '../base/bindingWithoutWarning.ts';
-import { rememberFailedCommand } from '../base/describeError.ts';
 import { guarded } from '../base/guard.ts';
 import { readNodeOptions } from '../base/ignoredNodeOptions.ts';
 import { isReadable } from '../base/isReadable.ts';
@@ -86,30 +85,21 @@ function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe
       isOptions ? [withEnvironment(options, envPairs)] : args.slice(0, 3).concat([envPairs], args.slice(4)),
     );
     guarded('child processes', () => {
-      if (error !== 0) return rememberFailedCommand(lineOf(options));
-      recordSpawn(recorder, time, handle, describe(options), lineOf(options));
+      if (error !== 0) return;
+      recordSpawn(recorder, time, handle, describe(options));
       noteOtherRun(handle.pid ?? 0, envPairs);
     });
     return error;
   });
 }
 
-/** As the error of `exec` or `execFile` has it in `cmd`. It is not masked. */
-function lineOf(options: SpawnOptions): string {
-  const command = commandOf(options);
-  const isShellLine = command.length > 2 && /^[-/]c$/.test(command[command.length - 2]!);
-  return isShellLine ? command[command.length - 1]! : command.join(' ');
-}
-
-/** `command` is the masked form of `line`. */
-function recordSpawn(recorder: Recorder, time: number, handle: ProcessHandle, command: string, line: string): void {
+function recordSpawn(recorder: Recorder, time: number, handle: ProcessHandle, command: string): void {
   const pid = handle.pid ?? 0;
   recorder.begin(command.length).spawnProcess(time, pid, command);
   const owner = getSymbolProperty(handle, 'owner_symbol') as { readonly killed?: unknown } | undefined;
   observeInstance('child processes', handle, 'onexit', {
     before(_handle, { 0: code, 1: signal }) {
       recordExit(recorder, pid, code, signal);
-      if (code !== 0 || signal) rememberFailedCommand(line);
       if (owner?.killed !== true) noteKilled(recorder, pid, command, signal);
     },
   });

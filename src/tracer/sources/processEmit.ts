@@ -18,10 +18,16 @@ interface ProcessInternals {
 const internals = process as unknown as ProcessInternals;
 // Captured at startup, because the program or the tracer may replace it.
 const { getCallSites } = util;
+const { hasUncaughtExceptionCaptureCallback } = process;
 
 /** Whether the thread's `exit` event is being emitted. */
 export function isExiting(): boolean {
   return internals._exiting === true;
+}
+
+/** Whether an uncaught error goes to a listener of the program, instead of ending the thread. */
+export function handlesUncaughtErrors(): boolean {
+  return internals._events.uncaughtException !== undefined || hasUncaughtExceptionCaptureCallback();
 }
 
 let isFinished = false;

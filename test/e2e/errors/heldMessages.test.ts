@@ -1,17 +1,18 @@
 // The message of an error reaches the trace only if its request, test or process fails.
 
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { errorText, recordedErrorsOf } from '../../../src/analysis/errors/recordedErrors.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { translateText } from '../../../src/text/translate.ts';
-import { recordSource } from '../support/record.ts';
+import { record, recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
+import { makeFolder } from '../support/runs.ts';
 
 const textsIn = (path) => recordedErrorsOf(loadTrace(path).trace).map(({ facts }) => errorText(facts));
-const handle = `const handle = (name) => { try { throw new Error(['about', name].join(' ')); } catch {} };`;
+const handle = `const handle = (name) => { try { throw new Error('about ' + name); } catch {} };`;
 
 it.each([['full'], ['watch']])('of concurrent requests, only the failed one has its messages at level %s', async (level) => {
   const source = `import { once } from 'node:events'; import { createServer } from 'node:http';
@@ -24,7 +25,7 @@ it.each([['full'], ['watch']])('of concurrent requests, only the failed one has 
       if (++arrived === statuses.length) together.resolve();
       await together.promise;
       handle(status);
-      try { throw new Error(['reason', status].join(' ')); } catch { response.writeHead(status).end(); }
+      try { throw new Error('reason ' + status); } catch { response.writeHead(status).end(); }
     });
     handle('the start');
     await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -91,18 +92,67 @@ it('a message loses the input that it repeats from the fields of an earlier erro
   expect(readFileSync(trace, 'latin1').match(/my(?:row|value|address|second|argument|symbol)/g)).toBeNull();
   expect(textsIn(trace)).toEqual(
     expect.arrayContaining([
-      'Error: {"code":"ERR_INVALID_URL","input":"***"}',
-      'Error: bad JSON in table "users" | *** | ***',
-      'Error: ./absent ***',
-      'DataCloneError: Symbol(***) could not be cloned.',
+      'Error: {"code":"ERR_INVALID_URL","input":"…"}',
+      'Error: bad JSON in table "users" | line 1: {"a":"…",} | …',
+      'Error: ./absent …',
+      'DataCloneError: Symbol(…) could not be cloned.',
     ]),
   );
 });
 
 it('a message loses the arguments of a failed command, also if the error of that command was only passed to a callback', async () => {
   const source = `import { exec } from 'node:child_process';
-    await new Promise((_, reject) => exec('exit 3 ' + ['sword', 'fish'].join(''), (error) => reject(new Error('ran ' + error.cmd))));`;
+    try {
+      await new Promise((_, reject) => exec('exit 3 ' + ['sword', 'fish'].join(''), (error) => reject(new Error('ran ' + error.cmd))));
+    } catch { process.exitCode = 1; }`;
   const { trace } = await recordSource('backup.mjs', source);
-  expect(readFileSync(trace, 'latin1')).toContain('Error: ran exit');
+  expect(textsIn(trace)).toEqual(['Error: ran exit 3 …']);
   expect(readFileSync(trace, 'latin1')).not.toContain('swordfish');
+});
+
+/** No code has these as literals. */
+const inputOf = `const inputOf = (name) => [...name].reverse().join('');`;
+
+it('a message is whole as far as it is printed, and an uncaught error is printed only if it ends the thread', async () => {
+  const source = `${inputOf}
+    try { throw new Error('no plan for ' + inputOf('adA')); } catch (error) { setImmediate(console.error, error.message); }
+    try { throw new Error(inputOf('gnol ').repeat(50) + inputOf('dne ')); } catch (error) { console.log(error.message); }
+    process.once('unhandledRejection', () => {});
+    process.once('uncaughtException', () => setTimeout(() => { throw new Error('crashed for ' + inputOf('nalA'), { cause: inputOf('terces') }); }));
+    Promise.reject(new Error('rejected for ' + inputOf('ecarG')));
+    setTimeout(() => { throw new Error('thrown for ' + inputOf('sunil')); }, 5);`;
+  const { trace } = await recordSource('prints.cjs', source);
+  expect(textsIn(trace)).toEqual(['Error: no plan for Ada', `Error: ${'long '.repeat(40)}…`]);
+  const bytes = readFileSync(trace, 'utf8');
+  expect(bytes).toMatch(/Error: rejected for ….*Error: thrown for ….*Error: crashed for Alan/s);
+  expect(bytes).not.toMatch(/Grace|linus|secret|long end/);
+});
+
+it('with --variables, a failure has its whole message as a value, and exports have its literals', async () => {
+  const source = `${inputOf} try { throw new Error('no plan for ' + inputOf('ecarG')); } catch { process.exitCode = 1; }`;
+  const { cwd, trace } = await recordSource('fails.mjs', source, ['--variables']);
+  expect(textsIn(trace)).toEqual(['Error: no plan for Grace']);
+  await runCliHere(cwd, 'export', trace, '--format', 'ndjson', '-o', 'out.ndjson');
+  expect(readFileSync(join(cwd, 'out.ndjson'), 'utf8')).toMatch(/^(?!.*Grace).*no plan for …/s);
+});
+
+it('a server that is killed later has the literals of packages in its messages, but nothing from a data file', async () => {
+  const files = {
+    'people.json': '["Ada Lovelace of London"]',
+    'node_modules/plans/texts.js': `${'// Some code.\n'.repeat(50_000)} exports.noPlan = (name) => \`The customer \${name} has no active plan\`;`,
+    'node_modules/plans/index.js': `const { noPlan } = require('./texts.js'); exports.find = (name) => { throw new Error(noPlan(name)); };`,
+    'server.cjs': `const { find } = require('plans'); const [name] = require('./people.json');
+      const server = require('node:http').createServer((request, response) => {
+        try { find(name); } catch { response.writeHead(500).end(); }
+      });
+      server.listen(0, '127.0.0.1', () => fetch('http://127.0.0.1:' + server.address().port));
+      const fs = require('node:fs');
+      const isWritten = (file) => file.endsWith('.segment') && fs.readFileSync(file, 'latin1').includes(['active', 'plan'].join(' '));
+      setInterval(() => fs.readdirSync('.', { recursive: true }).some(isWritten) && process.kill(process.pid, 'SIGKILL'), 20);`,
+  };
+  const cwd = makeFolder();
+  mkdirSync(join(cwd, 'node_modules/plans'), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const { trace } = await record(['server.cjs'], { node: process.execPath, cwd, out: join(cwd, 'run.ctrace') });
+  expect(textsIn(trace)).toEqual(['Error: The customer … has no active plan']);
 });

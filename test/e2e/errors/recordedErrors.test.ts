@@ -14,7 +14,7 @@ import { run } from '../support/runs.ts';
 const node = process.execPath;
 const textsIn = (path: string): string[] => recordedErrorsOf(loadTrace(path).trace).map(({ facts }) => errorText(facts));
 
-it('records any thrown value without running its code, and masks its message', async () => {
+it('records any thrown value without running its code, and masks the secrets in its message', async () => {
   const [traced, plain] = await Promise.all([record(['--variables', 'hostileErrors.mjs'], { node }), run(node, ['hostileErrors.mjs'])]);
   expect(traced.stdout).toBe(plain.stdout);
   expect(plain.stdout).toContain('Error: changed');
@@ -29,7 +29,7 @@ it('records any thrown value without running its code, and masks its message', a
     'undefined: undefined',
     'Error: circular',
     'Error: formatted',
-    "Error [ERR_SQLITE_ERROR]: bad JSON path: '***'",
+    "Error [ERR_SQLITE_ERROR]: bad JSON path: 'private value'",
     'Error: first',
   ]);
 });

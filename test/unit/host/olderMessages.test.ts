@@ -1,53 +1,62 @@
-// The messages of errors in a run whose tracer wrote all of them, and masked less.
+// The messages of errors in a run of an earlier release, whose tracer did not know the literals of the code.
 
 import { expect, it } from 'vitest';
+import { recordedErrorsOf } from '../../../src/analysis/errors/recordedErrors.ts';
 import { maskOlderRun } from '../../../src/host/traces/maskRun.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
+import { findPrivateData, withoutValues } from '../../../src/model/stored/withoutValues.ts';
 import { activityOutcomes, codeOf, markKinds, spanKinds } from '../../../src/model/vocabulary.ts';
+import { replay } from '../../../src/replay/replay.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 
-const failedCommand = { className: 'Error', text: 'Command failed: backup -u root -pswordfish shop\n' };
-const ofDatabase = { className: 'DatabaseError', errorCode: '22P02', text: 'invalid input syntax for type json' };
-
-/** The bytes of the run as it is read. The program has handled the error `first`, and `fail` writes what follows. */
-function readAfter(first, fail): string {
+/** The run as it is read. `masking`: the edition of the rules with which it was written. */
+function readRun(masking, write) {
   const thread = segmentOf({ pid: 1 }, (records) => {
     const observe = (type, fields) => records.observation(1, observationTypes[type].code, 0, observationTypes[type].fields.encode(fields));
-    observe('error', { error: 1, ...first });
-    observe('errorStep', { error: 1, step: 'caught' });
-    fail(records, observe);
+    write(observe, records);
   });
-  const { masking: _, ...manifest } = testManifest;
-  const { threads } = maskOlderRun({ manifest, threads: [thread], damage: null });
-  return Buffer.concat(threads[0].frames.map(({ payload }) => payload)).toString();
+  return maskOlderRun({ manifest: { ...testManifest, masking }, threads: [thread], damage: null });
 }
 
+const bytesOf = ({ threads }) => Buffer.concat(threads[0].frames.map(({ payload }) => payload)).toString();
+const factsOf = (run) => recordedErrorsOf(replay(run.manifest, run.threads)).map(({ facts }) => facts);
+
 it.each([
-  [failedCommand, 'backup -u root -pswordfish shop exited with 1', 'backup -u *** -p*** *** exited with 1'],
-  [
-    { className: 'SyntaxError', text: 'Cannot convert 12swordfish to a BigInt' },
-    'id: Cannot convert 12swordfish to a BigInt',
-    'id: Cannot convert *** to',
-  ],
-  [{ className: 'TypeError', text: 'Invalid URL' }, '{"code":"ERR_INVALID_URL","input":"swordfish"}', '{***'],
-  [ofDatabase, 'Token "swordfish" is invalid.', 'Token "***" is invalid.'],
-  [ofDatabase, 'Symbol(swordfish1) could not be cloned.', 'Symbol(***) could not be cloned.'],
-])('after %j, the error of a job or a process loses the input in %j', (first, text, masked) => {
-  const ofJob = readAfter(first, (_, observe) => {
-    observe('error', { error: 2, className: 'Error', text });
+  ['backup -u root -pswordfish shop exited with 1', 'backup -u root -pswordfish shop exited with 1'],
+  ['Command failed: backup -pswordfish', 'Command failed: backup -p***'],
+  [`Duplicate entry 'O'swordfish' doesn't fit`, `Duplicate entry '***'t fit`],
+  ['Token "swordfish', 'Token "***'],
+])('the message %j of a failed job loses its quotes, and is not shared', (text, shown) => {
+  const run = readRun(1, (observe) => {
+    observe('error', { error: 1, className: 'Error', text: 'handled before' });
+    observe('errorStep', { error: 1, step: 'caught' });
+    observe('error', { error: 2, className: 'DatabaseError', errorCode: '22P02', text, table: 'users' });
     observe('handlerFailed', { activity: 1, error: 2 });
   });
-  const ofProcess = readAfter(first, (records) => records.mark(1, codeOf(markKinds, 'uncaughtException'), `Error: ${text}`));
-  for (const read of [ofJob, ofProcess]) {
-    expect(read).toContain(masked);
-    expect(read).not.toContain('swordfish');
-  }
+  expect(factsOf(run).map((facts) => facts.text)).toEqual(['', shown]);
+  expect(factsOf(withoutValues(run))[1]).toMatchObject({ className: 'DatabaseError', errorCode: '22P02', text: '', table: 'users' });
+  expect(bytesOf(withoutValues(run))).not.toContain('swordfish');
 });
 
-it('a failed test loses the input that it repeats, and keeps its name and the values of its assertion', () => {
-  const failTest = (text) => (records) =>
-    records.activityEnd(1, 1, codeOf(spanKinds, 'test'), 'saves the shop', 0, codeOf(activityOutcomes, 'failed'), text, 0);
-  expect(readAfter(failedCommand, failTest('swordfish was refused'))).toMatch(/saves the shop.*\*{3} was refused/s);
-  const text = `'ada1' !== 'grace1'`;
-  expect(readAfter({ className: 'AssertionError', errorCode: 'ERR_ASSERTION', text }, failTest(text))).toContain(text);
+it('a message that was written after a failure opens whole, and is not shared', () => {
+  const run = readRun(2, (observe) => {
+    observe('error', { error: 1, className: 'Error' });
+    observe('errorStep', { error: 1, step: 'caught' });
+    observe('errorMessage', { error: 1, text: 'unknown reset code swordfish' });
+  });
+  expect(factsOf(run)[0].text).toBe('unknown reset code swordfish');
+  expect(findPrivateData(run)).toBe('values');
+  expect(bytesOf(withoutValues(run))).not.toContain('swordfish');
+});
+
+it('a crash, a failed test and the output lose their secrets, and a test keeps its name and the values of its assertion', () => {
+  const failed = [1, 1, codeOf(spanKinds, 'test'), 'saves the shop', 0, codeOf(activityOutcomes, 'failed')];
+  const run = readRun(2, (_, records) => {
+    records.mark(1, codeOf(markKinds, 'console'), "{ pass: 'swordfish' }");
+    records.mark(1, codeOf(markKinds, 'uncaughtException'), 'Error: Command failed: backup -pswordfish');
+    records.activityEnd(...failed, 'Command failed: restore -pswordfish', 0);
+    records.activityEnd(...failed, `'ada1' !== 'grace1'`, 0);
+  });
+  expect(bytesOf(run)).toMatch(/pass: '\*{3}'.*backup -p\*{3}.*saves the shop.*restore -p\*{3}.*'ada1' !== 'grace1'/s);
+  expect(bytesOf(run)).not.toContain('swordfish');
 });

@@ -21,7 +21,8 @@ const files = {
     send('VOTE', { type: 'append ack' }, Kind.Prepare, "eleição", 'a\\nPING', \`PRE-VOTE \${term}\`, '{\\"op\\":\\"kv.put\\"}');
     reply(\`\${type}Reply\`, type + '_ok', \`raft:\${type}\`, \`AUTH \${password}\`, 4711, word === 'elect');
     const password = env.PASSWORD ?? 'hunter', GET_LOCK = 'get-lock', users = new Map([['ann', 'letmein']]);
-    if (password === 'changeme' || process.env.PW !== 'guessed') socket.write('all done\\n');
+    if (password === 'changeme' || process.env.PW !== 'guessed') socket.write('all-done\\n');
+    for (const sent of [port.send('Zq7hunter2'), port.send('open sesame'), port.send('correcthorsebattery')]) await sent;
     switch (kind) { case 'Commit': }`,
   'node_modules/library.js': "send('heartbeat');",
   'config.json': '{ "password": "configured" }',
@@ -134,7 +135,7 @@ it('property: a random token is never recorded, where a word of the source alway
   );
 });
 
-it('a message that is a text of the user has it as its name in any letter case, and no other text is recorded', () => {
+it('a message that is a short word of the user has it as its name in any letter case, and no other text is recorded', () => {
   const sendsOfText = (text: string): readonly Send[] => [
     (names) => nameInValue(text, names),
     (names) => write(names, `${text}\n`),
@@ -142,9 +143,10 @@ it('a message that is a text of the user has it as its name in any letter case, 
     (names) => write(names, sized([0, 0, 0], serialize(text))),
   ];
   const countRecorded = (text: string, name = text) => sendsOfText(text).filter((send) => recordedBy(send).includes(`"${name}"`)).length;
-  expect([countRecorded('all done'), countRecorded('Commit'), countRecorded('elect 3', 'elect')]).toEqual([4, 4, 4]);
+  expect([countRecorded('all-done'), countRecorded('Commit'), countRecorded('elect 3', 'elect')]).toEqual([4, 4, 4]);
   const others = [countRecorded('swordfish'), countRecorded('prepare'), countRecorded('heartbeat'), countRecorded('send money', 'send')];
   expect(others).toEqual([0, 0, 0, 0]);
+  expect(['Zq7hunter2', 'open sesame', 'correcthorsebattery'].map((text) => countRecorded(text))).toEqual([0, 0, 0]);
   expect([
     countRecorded('hunter'),
     countRecorded('letmein'),

@@ -2,14 +2,16 @@
 
 import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { droppedErrorsNote, type ErrorStep } from '../../../model/kinds/errorSteps.ts';
-import { chainOf, copyStart, isError, messageOf, nameError, readMessages } from '../../base/describeError.ts';
+import { chainOf, copyStart, isError, messageOf, nameError, namesIn, readMessage } from '../../base/describeError.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { keepingLastMatch } from '../../base/lastMatch.ts';
-import { dataProperty, isObject } from '../../base/properties.ts';
+import { isObject } from '../../base/properties.ts';
 import { SiteBudgets } from '../../base/siteBudgets.ts';
+import type { ErrorStack } from '../../loading/errorPlaces.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
 import { currentActivity } from '../../tasks/currentActivity.ts';
 import { type HeldError, HeldMessages, noOwner, unknownOwner } from './heldMessages.ts';
+import { type HeldMessage, messageWriterOf } from './messageWriter.ts';
 
 interface Described extends HeldError {
   /** The start of its message. */
@@ -26,7 +28,6 @@ const maxPerSecond = { program: 100, server: 1000 };
 const freeSteps = 2000;
 const noFacts: StepFacts = { isAwaited: false, arrivalNs: 0, isArrivalExact: false, returnedNs: 0 };
 const maxFrames = 6;
-const maxNameLength = 128;
 const comparedLength = 200;
 
 export const errorRecorderOf: (tracer: Tracer) => ErrorRecorder = shared((tracer) => new ErrorRecorder(tracer));
@@ -46,7 +47,7 @@ export class ErrorRecorder {
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
-    this.held = new HeldMessages(tracer.recorder);
+    this.held = new HeldMessages(tracer.recorder, messageWriterOf(tracer));
   }
 
   /** Whether a value is an error, or has been thrown. */
@@ -120,47 +121,49 @@ export class ErrorRecorder {
     if (known?.message === message && known.checkpoints === checkpoints) return known;
 
     const id = known?.id ?? ++this.#lastId;
-    const messages = contract.recordsOutput ? readMessages(error) : [];
+    const messages: HeldMessage[] = [];
     const described = { id, message, checkpoints, messages, isCaught: false, isWritten: false };
     if (isObject(error)) this.#described.set(error, described);
     else this.#lastPrimitive = described;
-    keepingLastMatch(() => this.#describe(id, error));
-    if (contract.variablesIn !== undefined && !contract.tracksAccesses) this.held.writeAsValue(described);
+    keepingLastMatch(() => {
+      for (const [depth, link] of chainOf(error).entries()) {
+        const stack = this.#stackOf(link);
+        this.#describe(id, depth, link, this.#sitesOf(stack, depth === 0 ? maxFrames : 1));
+        if (contract.recordsOutput) messages.push(holdMessage(link, stack));
+      }
+    });
+    if (contract.variablesIn !== undefined && !contract.tracksAccesses) messageWriterOf(this.#tracer).writeAsValue(id, messages);
     return described;
   }
 
-  #describe(id: number, error: unknown): void {
-    const { recorder } = this.#tracer;
-    for (const [depth, link] of chainOf(error).entries()) {
-      const sites = this.#sitesOf(link, depth === 0 ? maxFrames : 1);
-      recorder.observe('error', sites[0] ?? 0, {
-        error: id,
-        depth,
-        className: nameError(link),
-        errorCode: nameIn(link, 'code'),
-        text: '',
-        table: nameIn(link, 'table') || nameIn(link, 'table_name'),
-        constraint: nameIn(link, 'constraint') || nameIn(link, 'constraint_name'),
-      });
-      for (const caller of sites.slice(1)) recorder.observe('errorStep', caller, { error: id, step: 'called', ...noFacts }, true);
-    }
+  /** Returns the message of an error that the program may never print, for a record that is written now. */
+  reduceMessage(error: unknown): string {
+    return messageWriterOf(this.#tracer).reduceNow(holdMessage(error, this.#stackOf(error)));
   }
 
-  #sitesOf(error: unknown, count: number): readonly number[] {
+  #describe(id: number, depth: number, error: unknown, sites: readonly number[]): void {
+    const { recorder } = this.#tracer;
+    recorder.observe('error', sites[0] ?? 0, { error: id, depth, className: nameError(error), text: '', ...namesIn(error) });
+    for (const caller of sites.slice(1)) recorder.observe('errorStep', caller, { error: id, step: 'called', ...noFacts }, true);
+  }
+
+  #stackOf(error: unknown): ErrorStack | undefined {
     const { recorder, stacks, contract } = this.#tracer;
+    return recorder.withoutRecording(() => stacks.places?.stackOf(error, contract.recordsOutput));
+  }
+
+  #sitesOf(stack: ErrorStack | undefined, count: number): readonly number[] {
+    const { recorder, stacks } = this.#tracer;
     // It may read a source map.
-    const places = recorder.withoutRecording(() => stacks.places?.find(error, contract.recordsOutput, count));
+    const places = recorder.withoutRecording(() => stack && stacks.places?.placesIn(stack, count));
     return places?.map((place) => stacks.sites.siteOf(place)) ?? [];
   }
 }
 
-function startOfMessage(error: unknown): string {
-  return copyStart(messageOf(error), comparedLength);
+function holdMessage(error: unknown, stack: ErrorStack | undefined): HeldMessage {
+  return { ...readMessage(error), scripts: stack?.frames.map(({ script }) => script) ?? [] };
 }
 
-/** A code or a name. Anything else in such a property can be data, which `--no-output` must not record. */
-function nameIn(error: unknown, property: string): string {
-  const value = dataProperty(error, property);
-  if (typeof value === 'number') return String(value);
-  return typeof value === 'string' && value.length <= maxNameLength && /^[\w.$-]+$/.test(value) ? value : '';
+function startOfMessage(error: unknown): string {
+  return copyStart(messageOf(error), comparedLength);
 }

@@ -8,6 +8,7 @@ import type { Activity } from '../../recording/activity.ts';
 import type { Feature } from '../../sources/feature.ts';
 import { currentActivity } from '../../tasks/currentActivity.ts';
 import { errorRecorderOf } from './errorRecorder.ts';
+import { messageWriterOf } from './messageWriter.ts';
 
 const name = 'the messages of errors';
 
@@ -18,11 +19,17 @@ export const failedOwners: Feature = {
     const { recorder } = tracer;
     const errors = errorRecorderOf(tracer);
     const { held } = errors;
+    const writer = messageWriterOf(tracer);
 
+    const failTest = (activity: number): void => {
+      held.writeAllSince(activity);
+      // A runner kills its worker after the last test.
+      writer.finish();
+    };
     const endActivity = ({ id, kind: code }: Activity, outcome: ActivityOutcome): void => {
       const kind = spanKinds[code]!;
       const hasFailed = outcome === 'failed' || outcome === 'retried';
-      if (kind === 'test' && hasFailed) held.writeAllSince(id);
+      if (kind === 'test' && hasFailed) failTest(id);
       else if (kind === 'request' && outcome === 'unfinished') held.writeUncaught(id);
       else if (servedCodes.has(code) && hasFailed) held.writeOwn(id);
     };
@@ -35,10 +42,12 @@ export const failedOwners: Feature = {
     return {
       uncaughtException: leaveUncaught,
       unhandledRejection: leaveUncaught,
+      afterActivity: () => writer.advance(),
       beforeEnd(code) {
         // A runner exits with 1 for one failed test, which has written its own messages.
         const hasFailed = code !== 0 && !isStop({ code, signal: null }) && !recorder.runsTests;
         if (hasFailed) held.writeUnowned();
+        writer.finish();
       },
     };
   },

@@ -4,15 +4,13 @@
 // A *sighting* is a step of an error, with the activity for which the code was working: its *owner*. A failure writes the messages of
 // its own sightings. If the owner of a sighting is unknown, only an error that no code has caught can be the reason for the failure.
 
-import type { ErrorMessage } from '../../../model/texts/errorMessages.ts';
-import { maskedTextOf } from '../../base/describeError.ts';
-import { keepingLastMatch } from '../../base/lastMatch.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { HeldMessage, MessageWriter } from './messageWriter.ts';
 
 export interface HeldError {
   readonly id: number;
   /** Its own message, and one for each cause. */
-  readonly messages: readonly ErrorMessage[];
+  readonly messages: readonly HeldMessage[];
   /** Whether its last step was a `catch`. */
   isCaught: boolean;
   isWritten: boolean;
@@ -36,13 +34,15 @@ const rememberedFailures = 64;
 
 export class HeldMessages {
   readonly #recorder: Recorder;
+  readonly #writer: MessageWriter;
   /** A ring. */
   readonly #sightings: Sighting[] = [];
   #count = 0;
   /** The ids of the last activities that have failed, each at its remainder. */
   readonly #failed = new Float64Array(rememberedFailures);
 
-  constructor(recorder: Recorder) {
+  constructor(recorder: Recorder, writer: MessageWriter) {
+    this.#writer = writer;
     this.#recorder = recorder;
   }
 
@@ -79,19 +79,7 @@ export class HeldMessages {
   write(error: HeldError): void {
     if (error.isWritten) return;
     error.isWritten = true;
-    this.#record(error, false);
-  }
-
-  /** For `--variables`, which records the message of a handled error like any other value. */
-  writeAsValue(error: HeldError): void {
-    this.#record(error, true);
-  }
-
-  #record({ id, messages }: HeldError, isValue: boolean): void {
-    keepingLastMatch(() => {
-      for (const [depth, message] of messages.entries())
-        this.#recorder.observe('errorMessage', 0, { error: id, depth, text: maskedTextOf(message), isValue });
-    });
+    this.#writer.write(error.id, error.messages);
   }
 
   /** In the order of the sightings, so that the last message of an error that has changed stays valid. */

@@ -3,8 +3,10 @@
 import { codeOf, type MarkKind, markKinds } from '../../../model/vocabulary.ts';
 import { containedErrors, describeError, nameError } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
+import { notePrinted } from '../../base/printedTexts.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
-import { hasFinished } from '../../sources/processEmit.ts';
+import { handlesUncaughtErrors, hasFinished } from '../../sources/processEmit.ts';
+import { errorRecorderOf } from '../errors/errorRecorder.ts';
 import { recordCutWrites } from '../process/cutWrites.ts';
 import { noteSignalListeners } from '../process/signalListeners.ts';
 
@@ -14,14 +16,21 @@ const maxFrames = 5;
 function installFailureMarks(tracer: Tracer): Listening {
   const { recorder, loading, stacks } = tracer;
   const { recordsOutput: recordsMessages, folder } = tracer.contract;
-  const describe = recordsMessages ? describeError : nameError;
+  const reduceMessage = (error: unknown): string => errorRecorderOf(tracer).reduceMessage(error);
   const sitesOf = (error: unknown): readonly number[] =>
     guarded('failures', () => stacks.places?.find(error, recordsMessages, maxFrames).map((place) => stacks.sites.siteOf(place))) ?? [];
-  const recordFailure = (kind: MarkKind, error: unknown): void => {
+  const recordFailure = (kind: MarkKind, error: unknown, isCrash: boolean): void => {
+    // A test runner reports an uncaught error as that of a test. A listener of the program may print nothing.
+    const isPrinted = isCrash || recorder.runsTests;
+    const describe = (each: unknown): string => {
+      if (!recordsMessages) return nameError(each);
+      return isPrinted ? describeError(each) : describeError(each, reduceMessage);
+    };
     const contained = containedErrors(error).map((each) => ({ text: describe(each), sites: sitesOf(each) }));
     // The stack of a `SuppressedError` shows only the end of a block.
     const stack = contained.at(-1)?.sites ?? sitesOf(error);
     const text = describe(error);
+    if (isPrinted) notePrinted(text);
     recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
     for (const each of contained.slice(0, -1)) recorder.observe('disposalFailed', each.sites[0] ?? 0, { text: each.text }, true);
     recorder.triggers.onError(text);
@@ -31,11 +40,11 @@ function installFailureMarks(tracer: Tracer): Listening {
   return {
     uncaughtException(error, isRejection) {
       if (hasFinished()) recorder.observe('ranOutOfWork', 0, {});
-      guarded('failures', recordFailure, isRejection ? 'unhandledRejection' : 'uncaughtException', error);
+      guarded('failures', recordFailure, isRejection ? 'unhandledRejection' : 'uncaughtException', error, !handlesUncaughtErrors());
       loading?.explainFailure(error);
     },
     unhandledRejection(reason) {
-      guarded('failures', recordFailure, 'unhandledRejection', reason);
+      guarded('failures', recordFailure, 'unhandledRejection', reason, false);
       loading?.rejectionReported(reason);
     },
     exitCalled() {

@@ -1,6 +1,7 @@
 // Records console calls and other output to stdout and stderr as marks, each line once.
 
 import { markCode } from '../../../model/codes.ts';
+import { notePrinted } from '../../base/printedTexts.ts';
 import { dataPipesOf } from '../../sources/dataPipes.ts';
 import type { Feature } from '../../sources/feature.ts';
 import { callersOf } from '../callers/callers.ts';
@@ -18,6 +19,7 @@ export const output: Feature = {
     const record = (stream: OutputStream, kind: number, text: string, site: number): void => {
       if (isData[stream]) return recordPipedLines(recorder, kind, text, site);
       recorder.mark(kind, text, site);
+      notePrinted(text);
       if (pipes.readsChildren) recordTagsOfOutput(recorder, text);
     };
     const linesOf = (stream: OutputStream): OutputLines =>

@@ -1,12 +1,14 @@
 // Records the start and the end of tests as activities.
 
 import { titleSeparator } from '../../../model/testRunners.ts';
+import { maskFailedCommand } from '../../../model/texts/errorMessages.ts';
 import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
-import { keepAssertedValues, withoutQuotedInput } from '../../base/describeError.ts';
+import { readMessage } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
+import { notePrinted } from '../../base/printedTexts.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
 import type { Loading } from '../../loading/installLoading.ts';
 import type { Activity } from '../../recording/activity.ts';
@@ -56,7 +58,6 @@ export class TestRecorder {
   define(): void {
     if (!this.#hasDefined) this.#recorder.observe('testDefined', 0, {});
     this.#hasDefined = true;
-    keepAssertedValues();
   }
 
   /** Records the file whose tests the thread runs now, after which a worker is named. Ignores anything but a path. */
@@ -73,7 +74,6 @@ export class TestRecorder {
   start(test: object, titles: readonly string[], scope?: number): void {
     if (this.#running.has(test)) return;
     this.#expected.beforeTest();
-    keepAssertedValues();
     const activity = this.#recorder.startActivity('test', nameOf(titles));
     this.#running.set(test, activity);
     findInjector(this.#contract)?.startTest(nameOf(titles));
@@ -148,11 +148,11 @@ export class TestRecorder {
   #describe(error: unknown): { detail: string; site: number } {
     const { message, stack, frames, place: given }: ReportedError = typeof error === 'string' ? { message: error } : Object(error);
     const place = given ?? this.#placeOf(frames === undefined ? { message, stack } : { message: '', stack: frames }, this.#recordsMessages);
-    return {
-      detail:
-        this.#recordsMessages && typeof message === 'string' ? failureText(withoutQuotedInput(error, message), error as Compared) : '',
-      site: this.#siteOf(place),
-    };
+    const site = this.#siteOf(place);
+    if (!this.#recordsMessages || typeof message !== 'string') return { detail: '', site };
+    const detail = failureText(maskFailedCommand({ ...readMessage(error), text: message }), error as Compared);
+    notePrinted(detail);
+    return { detail, site };
   }
 
   /** 0 unless it is in user code. */

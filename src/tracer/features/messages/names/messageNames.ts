@@ -9,7 +9,7 @@ import { createObject } from '../../../base/intrinsics.ts';
 import { refuse } from '../../../base/refusals.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
-import { firstWordOf, isIdentifier, KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
+import { firstWordOf, isShortWord, KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
 
 export type NameRecorder = Pick<Recorder, 'hasFullDetail' | 'observe' | 'intern' | 'nameMessage' | 'announceMessage'> & {
@@ -123,21 +123,21 @@ export class MessageNames {
   isWord(key: string, text: string): boolean {
     const { spelling } = this;
     const isKeyword = keywordOf(text) === text;
-    if (!isIdentifier(text, 0) || (this.body !== 'answer' && !isKeyword)) return false;
+    if (!isShortWord(text) || (this.body !== 'answer' && !isKeyword)) return false;
     const isCompared = (): boolean => spelling.userCompares?.(text) === true || (key !== '' && spelling.userCompares?.(key) === true);
     return ((this.body === 'answer' && isKeyword) || isCompared()) && spelling.userSpells(text) && this.#words.add(text);
   }
 
   /**
-   * The name of a message that is a text: all of it if the user's code has it as a message, or else its first word if that code compares with it.
-   * The first word of prose would also be found in most sources. Empty if it has none.
+   * The name of a message that is a text: a short word that the user's code has as a message, or else its first word if that code compares
+   * with it. The first word of prose would also be found in most sources. Empty if it has none.
    */
   ofText(text: string): string {
     // One letter may be a byte of data.
     if (!this.readsForms || text.length < 2) return '';
-    if (this.#texts.accepts(text, maxNameLength)) return text;
+    if (isShortWord(text) && this.#texts.accepts(text)) return text;
     const word = firstWordOf(text);
-    const isCase = word !== text && isIdentifier(word, 0) && this.spelling.userCompares?.(word) === true;
+    const isCase = word !== text && isShortWord(word) && this.spelling.userCompares?.(word) === true;
     return isCase && this.#texts.accepts(word) ? word : '';
   }
 

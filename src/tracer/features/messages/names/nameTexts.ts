@@ -6,6 +6,7 @@ import { hasRoom } from '../../../base/refusals.ts';
 
 /** A source of names with more values holds data, and not types. */
 const maxValues = 64;
+const maxWordLength = 16;
 
 /** Tells names from data. No shape can do that: a password may look like any word. */
 export interface Spelling {
@@ -56,6 +57,13 @@ export function isIdentifier(text: string, maxSpaces: number): boolean {
     if (isLetter(unit)) continue;
     if (at === 0 || !(isSeparator(unit) || isDigit(unit)) || (unit === ' ' && ++spaces > maxSpaces)) return false;
   }
+  return true;
+}
+
+/** Whether a text is one short word of letters, such as `ready` or `pre-vote`. Most passwords and keys are longer, or have other signs. */
+export function isShortWord(text: string): boolean {
+  if (text.length > maxWordLength || !isIdentifier(text, 0)) return false;
+  for (let at = 0; at < text.length; at++) if (text[at] === '$' || !(isLetter(text[at]!) || text[at] === '-')) return false;
   return true;
 }
 

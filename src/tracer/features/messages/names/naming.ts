@@ -3,7 +3,6 @@
 import { dirname } from 'node:path';
 import { attempt } from '../../../../model/attempt.ts';
 import { factProbes } from '../../../../model/source/factProbes.ts';
-import { keepWordsOf } from '../../../base/describeError.ts';
 import { guarded } from '../../../base/guard.ts';
 import { Module } from '../../../base/nodeModules.ts';
 import { shared, type Tracer } from '../../../sources/feature.ts';
@@ -16,20 +15,18 @@ import { ProgramSource } from './programSource.ts';
 import { Senders } from './senders.ts';
 
 /** Starts with the files that were loaded before the tracer. */
-const programSourceOf: (tracer: Tracer) => ProgramSource | undefined = shared((tracer) => {
+export const programSourceOf: (tracer: Tracer) => ProgramSource = shared((tracer) => {
   const { contract, isAttached } = tracer;
-  if (!contract.recordsNames) return undefined;
   const source = new ProgramSource(dirname(contract.preload), (read) => readUnobserved(read, tracer));
   for (const path of Object.keys(Reflect.get(Module, '_cache') as object)) source.addModule(path);
   if (isAttached) for (const name of attempt(findEarlierScripts) ?? []) source.addModule(name);
-  keepWordsOf(source);
   topicOf('moduleLoaded').listen('messages', (name) => source.addModule(name));
   topicOf('moduleRead').listen('messages', (path, text) => source.addModule(path, text));
   return source;
 });
 
 /** Reading the source is neither recorded nor a part of a stall. */
-function readUnobserved(read: () => void, { recorder, contract, stallDetector }: Tracer): void {
+export function readUnobserved(read: () => void, { recorder, contract, stallDetector }: Tracer): void {
   // Each reading of the clock advances that of a simulation.
   if (contract.scheduler !== undefined) return recorder.withoutRecording(read);
   const { clock } = recorder;
@@ -40,9 +37,9 @@ function readUnobserved(read: () => void, { recorder, contract, stallDetector }:
 
 export const namesOf: (tracer: Tracer) => MessageNames | undefined = shared((tracer) => {
   const { recorder, contract, stacks } = tracer;
-  const source = programSourceOf(tracer);
-  const names = source && new MessageNames(recorder, source, contract);
-  if (names && stacks.places) names.senders = new Senders(tracer, stacks.places);
+  if (!contract.recordsNames) return undefined;
+  const names = new MessageNames(recorder, programSourceOf(tracer), contract);
+  if (stacks.places) names.senders = new Senders(tracer, stacks.places);
   return names;
 });
 
@@ -66,6 +63,6 @@ const eventsOfNode = ['abort', 'close', 'data', 'drain', 'end', 'error', 'finish
 
 /** Empty for a name that must not be recorded. */
 export function nameEvent(tracer: Tracer, event: string): string {
-  const source = programSourceOf(tracer);
-  return source === undefined ? '' : eventsOfNode.includes(event) ? event : spelledName(event, source);
+  if (!tracer.contract.recordsNames) return '';
+  return eventsOfNode.includes(event) ? event : spelledName(event, programSourceOf(tracer));
 }

@@ -65,11 +65,16 @@ class Modules {
     return this.#comparedCount === this.all.length;
   }
 
-  /** The source of a module that is indexed is read again. */
+  /** Reads the file if the source is not in memory, and doesn't keep it. */
+  sourceOf({ name, source }: Module): string {
+    if (source === '' && this.isPartial) return '';
+    if (source === undefined || source === '') return attempt(() => this.#read(name)) ?? '';
+    return typeof source === 'string' ? source : Buffer.from(source).toString();
+  }
+
   addCompared(): void {
     for (; !this.hasAllCompared; this.#comparedCount++) {
-      const module = this.all[this.#comparedCount]!;
-      const source = this.#textOf(module) || (this.isPartial ? '' : (attempt(() => this.#read(module.name)) ?? ''));
+      const source = this.sourceOf(this.all[this.#comparedCount]!);
       findComparedWords(source, (word) => this.compared.add(0, word, 0, word.length));
       findMessageLiterals(source, (text) => this.messages.add(0, text, 0, text.length));
     }
@@ -157,6 +162,28 @@ export class ProgramSource implements Spelling {
     return module;
   }
 
+  /** The modules of the user, in the order of loading. */
+  get ownModules(): readonly { readonly name: string }[] {
+    this.#addEvaluated();
+    return this.#own.all;
+  }
+
+  get packageModules(): readonly { readonly name: string }[] {
+    return this.#packages.all;
+  }
+
+  /** The name of a loaded module, for its path or URL. */
+  findModule(script: string): string | undefined {
+    const name = script.startsWith('file:') ? attempt(() => fileURLToPath(script)) : script;
+    return this.#known.get(name ?? '')?.name;
+  }
+
+  /** Empty if the module is not loaded, or can't be read. */
+  readModule(name: string): string {
+    const module = this.#known.get(name);
+    return module === undefined ? '' : (isInPackage(name) ? this.#packages : this.#own).sourceOf(module);
+  }
+
   spells(text: string): boolean {
     // A text of a package would otherwise be searched in the user's code each time.
     if (this.#packages.words.has(text) || this.userSpells(text) || this.#search(this.#packages, text)) return true;
@@ -165,11 +192,15 @@ export class ProgramSource implements Spelling {
   }
 
   userSpells(text: string): boolean {
-    // Node.js keeps the code of `--eval`, of standard input and of a worker with `eval` here.
-    const evaluated = this.#hasEvaluated ? undefined : dataProperty(process, '_eval');
-    this.#hasEvaluated = true;
-    if (typeof evaluated === 'string') this.#own.words.add(evaluated);
+    this.#addEvaluated();
     return this.#search(this.#own, text);
+  }
+
+  /** Node.js keeps the code of `--eval`, of standard input and of a worker with `eval` in `process._eval`. */
+  #addEvaluated(): void {
+    const code = this.#hasEvaluated ? undefined : dataProperty(process, '_eval');
+    this.#hasEvaluated = true;
+    if (typeof code === 'string') this.addModule(`data:text/javascript,${encodeURIComponent(code.toWellFormed())}`, code);
   }
 
   userCompares(word: string): boolean {

@@ -10,10 +10,19 @@ const Slots = Int32Array;
 /** A hash has 63 bits, so even a full set takes fewer than one in 10¹² other texts for a member. */
 export class TextHashes {
   /** Two numbers for each slot. The second is 0 if the slot is free. */
-  #slots = new Slots(16);
+  #slots: Int32Array;
   #size = 0;
   #low = 0;
   #high = 0;
+
+  /** `slots`: those of another set, which can then only be searched. */
+  constructor(slots: Int32Array = new Slots(16)) {
+    this.#slots = slots;
+  }
+
+  get slots(): Int32Array {
+    return this.#slots;
+  }
 
   get isFull(): boolean {
     return this.#size * 2 >= maxSlots;
