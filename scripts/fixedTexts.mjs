@@ -24,6 +24,8 @@ function withoutReplySign(text) {
 }
 
 const parts = new TextParts();
+// The compiler of MongoDB has cut this one into pieces of machine code.
+parts.addLiteral('E11000 duplicate key error collection: %s index: %s dup key: %s');
 for (const path of process.argv.slice(2)) {
   const messages = messagesIn(path);
   for (const text of messages) parts.addLiteral(withoutReplySign(text).replaceAll('\\', '\\\\'), isPhrase);

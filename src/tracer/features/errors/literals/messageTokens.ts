@@ -19,7 +19,7 @@ export interface TokenizedMessage {
 
 /** Scripts without spaces have a token for each character. A number is apart from its unit, as in `30ms`, and from the `$` of a parameter. */
 const token =
-  /(\s*)(?:(["'`:,;()[\]{}=<>|!?/\\\u3001\u3002\uff0c\uff1a]|\.(?![\w$]))|([.-])|((?<=\s)\d+(?=[a-z]{1,2}\b)|\$(?=\d)|[\w$\u00c0-\u024f\u0370-\u0dff]+(?:'[a-z]+)?|\S))/g;
+  /(\s*)(?:(["'`:,;()[\]{}=<>|!?/\\\u3001\u3002\uff0c\uff1a]|\.(?![\w$]))|([.-])|((?<=\s)\d+(?=[a-z]{1,2}\b)|\$(?=\d)|[\w$\u00c0-\u024f\u0370-\u0dff]+(?:'[A-Za-z]+)?|\S))/g;
 
 export function tokenize(message: string): TokenizedMessage {
   const tokens: Token[] = [];
