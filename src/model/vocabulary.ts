@@ -84,7 +84,7 @@ export const gapReasons = [
   'rate', // more records per second than the rate limit allows
   'lost', // writing the records failed
   'notLoaded', // the trace is an excerpt of the run
-  'diskFull', // writing the records failed because the disk or the user's quota was full
+  'diskFull', // the disk or the user's quota was full, or the run had taken its share of the free space
   'noNewFile', // the thread's file had its maximum size, and no new one could be created
   'stackOverflow', // the program's stack overflowed while the tracer was recording
 ] as const;

@@ -19,7 +19,7 @@ export const gapDescriptions: Readonly<Record<GapReason, GapDescription>> = {
   rate: { text: 'dropped because the rate limit was exceeded', countsAs: 'dropped' },
   lost: { text: 'lost because writing them failed', countsAs: 'lost' },
   notLoaded: { text: 'not loaded', countsAs: null, isChosen: true },
-  diskFull: { text: 'lost because the disk was full', countsAs: 'lost' },
+  diskFull: { text: 'lost because the disk had too little free space', countsAs: 'lost' },
   noNewFile: {
     text: 'dropped because the file of the thread was full, and no new one could be created (no free descriptors, or no access after setuid)',
     countsAs: 'dropped',

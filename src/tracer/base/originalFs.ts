@@ -8,6 +8,7 @@ export const readFileSync: typeof fs.readFileSync = fs.readFileSync;
 export const readSync: typeof fs.readSync = fs.readSync;
 export const realpathSync: typeof fs.realpathSync = fs.realpathSync;
 export const renameSync: typeof fs.renameSync = fs.renameSync;
+export const statfsSync: typeof fs.statfsSync = fs.statfsSync;
 export const statSync: typeof fs.statSync = fs.statSync;
 export const writeFileSync: typeof fs.writeFileSync = fs.writeFileSync;
 export const writeSync: typeof fs.writeSync = fs.writeSync;

@@ -33,6 +33,7 @@ export class MappedFrameWriter implements FrameWriter {
     this.#window = window;
     const at = file.end % pageBytes;
     this.#windowStart = file.end - at;
+    file.allowSize(this.#windowStart + firstWindowBytes);
     this.#use(window.map(file.open(), this.#windowStart, firstWindowBytes));
     if (file.end === 0) output.bytes.set(segmentHeader());
     this.#beginFrame(file.end === 0 ? segmentHeaderBytes : at);
@@ -73,6 +74,7 @@ export class MappedFrameWriter implements FrameWriter {
     const neededEnd = at - pageStart + needed + reserveBytes + reservedFileBytes;
     const length = Math.max(windowBytes, Math.ceil(neededEnd / pageBytes) * pageBytes);
     try {
+      this.#file.allowSize(this.#windowStart + pageStart + length);
       this.#use(this.#window.map(this.#file.open(), this.#windowStart + pageStart, length));
     } catch {
       // The reserved space has room for a last record, in which the caller reports the change.

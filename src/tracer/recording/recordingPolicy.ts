@@ -72,7 +72,7 @@ export class RecordingPolicy {
     // Deletes files of all threads, because idle threads can't delete their own. The launcher deletes those of threads that have ended.
     this.#checkFolder(() => {
       const endMs = endOfKeptTime(Date.now(), (name) => lstatSync(join(this.#folder, name), { throwIfNoEntry: false }));
-      expiredFiles(listFiles(this.#folder), this.#limits, endMs, () => false).forEach(({ path }) => {
+      expiredFiles(listSegments(this.#folder), this.#limits, endMs, () => false).forEach(({ path }) => {
         removeUnobserved(path);
       });
     });
@@ -97,7 +97,7 @@ export class RecordingPolicy {
   }
 }
 
-function listFiles(folder: string): readonly SegmentOnDisk[] {
+export function listSegments(folder: string): readonly SegmentOnDisk[] {
   return readdirSync(folder).flatMap((name) => {
     const parts = parseSegmentFileName(name);
     const path = join(folder, name);

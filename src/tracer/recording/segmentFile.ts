@@ -6,11 +6,14 @@ import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model
 import { fstatUnobserved, preserveStatValues } from '../base/fstatUnobserved.ts';
 import { join } from '../base/joinPath.ts';
 import { closeSync, ftruncateSync, readFileSync, writeSync } from '../base/originalFs.ts';
+import type { DiskSpace } from './diskSpace.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 import { openUntrusted } from './openUntrusted.ts';
 
 /** Bytes that are allocated after the last frame of each segment. A disk block, so it usually needs no additional space. */
 export const reservedFileBytes = 4096;
+/** Each file may have this size, so that a thread can always say who it is, and that it has lost records. */
+const minFileBytes = 4 * reservedFileBytes;
 const notCreated: FileIdentity = { ino: -1, uid: -1 };
 const zeros = new Uint8Array(reservedFileBytes);
 
@@ -22,15 +25,19 @@ export class SegmentFile {
   readonly #path: string;
   readonly #runId: string;
   readonly #descriptors: Descriptors;
+  readonly #space: DiskSpace | undefined;
+  /** The size up to which the file may grow. */
+  #grantedBytes = minFileBytes;
   #descriptor = -1;
   #device = 0;
   identity: FileIdentity = notCreated;
   /** Offset after the last frame, a multiple of four. */
   end = 0;
-  /** Whether the last attempt to write failed because the disk or the user's quota is full. */
+  /** Whether the last attempt to write failed because the disk or the user's quota is full, or the run has had its share. */
   isDiskFull = false;
 
-  constructor(path: string, runId: string, descriptors: Descriptors = nodeDescriptors) {
+  constructor(path: string, runId: string, descriptors: Descriptors = nodeDescriptors, space?: DiskSpace) {
+    this.#space = space;
     this.#path = path;
     this.#runId = runId;
     this.#descriptors = descriptors;
@@ -44,6 +51,13 @@ export class SegmentFile {
     if (this.#isOpen()) return this.#descriptor;
     this.#descriptor = this.identity === notCreated ? this.#create() : reopenSegment(this.#path, this.identity, this.#descriptors);
     return this.#descriptor;
+  }
+
+  /** To be called before the file grows to this size. @throws Error if that would leave the program too little space */
+  allowSize(bytes: number): void {
+    if (bytes <= this.#grantedBytes) return;
+    this.#space?.take(bytes - this.#grantedBytes);
+    this.#grantedBytes = bytes;
   }
 
   #create(): number {
@@ -81,6 +95,7 @@ export class SegmentFile {
     const isWritten = this.#attempt(() => {
       if (this.end === 0) this.#write(segmentHeader(), 0);
       const start = this.end === 0 ? segmentHeaderBytes : this.end;
+      if (reserves) this.allowSize(start + frame.length + reservedFileBytes);
       this.#write(frame.subarray(frameHeaderBytes), start + frameHeaderBytes);
       if (reserves) this.#write(zeros, start + frame.length);
       this.#write(frame.subarray(0, frameHeaderBytes), start);
@@ -97,6 +112,7 @@ export class SegmentFile {
    */
   writeOpenFrame(frame: Uint8Array, from: number): boolean {
     return this.#attempt(() => {
+      this.allowSize(this.end + frame.length);
       if (frame.length > reservedFileBytes / 2) this.#write(zeros, this.end + frame.length);
       this.#write(frame.subarray(from), this.end + from);
       this.#write(frame.subarray(0, frameHeaderBytes), this.end);
@@ -105,7 +121,10 @@ export class SegmentFile {
 
   /** Whether there is space for at least `bytes` more. Never throws. */
   hasSpace(bytes: number): boolean {
-    const isWritten = this.#attempt(() => this.#write(new Uint8Array(bytes), this.end));
+    const isWritten = this.#attempt(() => {
+      this.allowSize(this.end + bytes);
+      this.#write(new Uint8Array(bytes), this.end);
+    });
     this.release();
     return isWritten;
   }
@@ -133,6 +152,7 @@ export class SegmentFile {
 
   /** Releases the space after the last frame, except for the reserved bytes, which become zeros. Never throws. */
   release(): void {
+    this.#grantedBytes = Math.max(minFileBytes, this.end + reservedFileBytes);
     try {
       ftruncateSync(this.#descriptor, this.end === 0 ? 0 : this.end + reservedFileBytes);
       if (this.end > 0) this.#write(zeros, this.end);

@@ -8,6 +8,7 @@ import { join } from '../base/joinPath.ts';
 import { requireStack } from '../base/stackOverflow.ts';
 import { BufferedFrameWriter } from './bufferedFrameWriter.ts';
 import { DiscardedFrameWriter } from './discardedFrameWriter.ts';
+import { DiskSpace } from './diskSpace.ts';
 import { FileWindow } from './fileWindow.ts';
 import { type FrameWriter, frameBytes } from './frameWriter.ts';
 import { LossReporter } from './lossReporter.ts';
@@ -38,6 +39,7 @@ export class SegmentWriter {
   readonly #window: FileWindow | undefined;
   readonly #shared: WorkerSegment | undefined;
   readonly #policy: RecordingPolicy;
+  readonly #space: DiskSpace;
   readonly #losses: LossReporter = new LossReporter(this.writer);
   #frames: FrameWriter;
   #file: SegmentFile;
@@ -65,6 +67,7 @@ export class SegmentWriter {
     this.#window = mapping && new FileWindow(mapping);
     this.#shared = shared;
     this.#policy = new RecordingPolicy(location.folder, limits);
+    this.#space = new DiskSpace(location.folder);
     this.#file = this.#createFile(0);
     this.#frames = this.#createFrames();
     this.#recordedBufferBytes = this.#frames.bufferBytes;
@@ -184,7 +187,7 @@ export class SegmentWriter {
 
   #createFile(fileIndex: number): SegmentFile {
     const name = segmentFileName({ ...this.#location, fileIndex });
-    return new SegmentFile(join(this.#location.folder, name), this.#location.runId, this.#mapping);
+    return new SegmentFile(join(this.#location.folder, name), this.#location.runId, this.#mapping, this.#space);
   }
 
   #createFrames(): FrameWriter {

@@ -4,7 +4,7 @@ import { ftruncateSync, mkdtempSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { noLimits } from '../../../src/model/contract/launch.ts';
@@ -17,10 +17,11 @@ import { byEffort } from '../../support/thorough.ts';
 import { importWithFs } from './importWithFs.ts';
 
 /** Free bytes on the disk. */
-const disk = { free: 0 };
+const disk = { free: 0, hasSize: false };
 const allocated = new Map<number, number>();
 
 const simulatedFs = {
+  statfsSync: () => ({ blocks: disk.hasSize ? 1e9 : 0, bavail: disk.free, bsize: 1 }),
   writeSync(file: number, bytes: Uint8Array, offset: number, length: number, position: number) {
     const used = allocated.get(file) ?? 0;
     const possible = Math.min(length, used + disk.free - position);
@@ -102,6 +103,18 @@ const anyPhases = fc.array(fc.record({ marks: fc.integer({ min: 1, max: 100_000 
   maxLength: 4,
 });
 
+it('a thread stops before it has taken a quarter of the free space, and says so', () => {
+  disk.hasSize = true;
+  onTestFinished(() => {
+    disk.hasSize = false;
+  });
+  const [marks, trace] = record(2e6, [{ marks: 300_000, freed: 0 }], true);
+  expect(disk.free).toBeGreaterThan(1.5e6);
+  expect(disk.free).toBeLessThan(1.7e6);
+  expect(marksIn(trace) + trace.header.lost).toBe(marks);
+  expect(trace.header.gaps).toEqual([expect.stringContaining('the disk had too little free space')]);
+});
+
 describe('a thread that records while the disk is full', () => {
   it('property: counts the lost records, also if there is space again in between @variant', async () => {
     await fc.assert(
@@ -128,7 +141,7 @@ describe('a thread that records while the disk is full', () => {
   it('says that the disk was full', () => {
     const [marks, { header }] = record(100_000, [{ marks: 300_000, freed: 0 }], true);
     expect(header.gaps).toEqual([
-      expect.stringMatching(new RegExp(`: ${header.lost} records between .* were lost because the disk was full\\.$`)),
+      expect.stringMatching(new RegExp(`: ${header.lost} records between .* were lost because the disk had too little free space\\.$`)),
     ]);
     expect(header.lost).toBeGreaterThan(marks * 0.8);
   });
