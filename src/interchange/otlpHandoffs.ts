@@ -11,7 +11,7 @@ type Handoff = Observation<'handoffSent' | 'handoffReceived'>;
 const systems: ReadonlyMap<string, string> = new Map([
   ['amqplib', 'rabbitmq'],
   ['kafkajs', 'kafka'],
-  ['sqs', 'aws_sqs'],
+  ['sqs', 'aws.sqs'],
 ]);
 
 export function describeSent({ fact, settled }: Send): Described {

@@ -14,7 +14,7 @@ import { innermostPackageOf } from '../model/packageName.ts';
 import { isInPackageFolder } from '../model/userCode.ts';
 import type { NextStep } from '../protocol/nextStep.ts';
 import { t } from '../text/translate.ts';
-import { hasFailed } from './headline.ts';
+import { endingOf } from './ending.ts';
 
 type Problem = Pick<Finding, 'location' | 'related'> & Partial<Pick<Finding, 'rule' | 'severity'>>;
 
@@ -32,7 +32,7 @@ export function askAboutValues(log: ValueLog, [first]: readonly Finding[], hasGr
     askAboutHang(log, first) ??
     askAboutProblem(log, preferred, 1) ??
     askAboutProblem(log, other, 1) ??
-    askAboutOutput(log, first === undefined && !hasFailed(log.trace)) ??
+    askAboutOutput(log, first === undefined && endingOf(log.trace.header.ended) === 'succeeded') ??
     askAboutProblem(log, first, 0)
   );
 }

@@ -62,6 +62,8 @@ export interface SummaryCounts {
   readonly processes: number;
   readonly threads: number;
   readonly tasks: number;
+  /** Only an imported trace has this. Its tasks are 0. */
+  readonly spans?: number;
   readonly slices: number;
   readonly waits: number;
   readonly events: number;
@@ -145,12 +147,12 @@ export function summarizeTrace(trace: Trace, totals: RunTotals = totalsOfTrace(t
 
 export function countAll({ lanes, threads, counts, messages, header }: RunTotals): SummaryCounts {
   const lanesOf = (kind: string): number => lanes.filter((lane) => lane.kind === kind).length;
-  const { tasks, slices, waits, events } = counts;
+  const { tasks, slices, waits, events, importedSpans } = counts;
   return {
     machines: lanesOf('machine'),
     processes: lanesOf('process'),
     threads: threads.length,
-    tasks,
+    ...(header.imported === undefined ? { tasks } : { tasks: 0, spans: importedSpans }),
     slices,
     waits,
     events,

@@ -44,14 +44,14 @@ export function summaryLines(summary: Summary, style: TextStyle): readonly strin
 }
 
 export function countTexts(
-  { machines, processes, threads, tasks, events, messages }: SummaryCounts,
+  { machines, processes, threads, tasks, spans, events, messages }: SummaryCounts,
   hasInstances = false,
 ): readonly string[] {
   return [
     formatQuantity(machines, 'machine'),
     formatQuantity(processes, 'process', 'processes'),
     formatQuantity(threads, 'thread'),
-    formatQuantity(tasks, 'task'),
+    spans === undefined ? formatQuantity(tasks, 'task') : formatQuantity(spans, 'span'),
     formatQuantity(events, 'event'),
     formatQuantity(messages, 'message') + (hasInstances ? ' apart from those between instances' : ''),
   ];

@@ -10,6 +10,7 @@ export interface RunTotals extends Pick<Trace, 'header' | 'strings' | 'sources' 
     readonly slices: number;
     readonly waits: number;
     readonly events: number;
+    readonly importedSpans: number;
   };
   /** By thread: total time in which any task ran. Of an excerpt, only its time range counts. */
   readonly runningNs: Float64Array;

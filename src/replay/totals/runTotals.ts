@@ -63,6 +63,7 @@ export function totalsOf(manifest: RunManifest, segments: readonly SegmentInput[
       slices: sumOf(threads, ({ slices }) => slices.count),
       waits: sumOf(threads, ({ waits }) => waits.count),
       events: sumOf(threads, ({ replay }) => replay.state.events.length),
+      importedSpans: parts.reduce((sum, { spans }) => sum + spans.filter(({ kind }) => kind === spanCode.imported).length, 0),
     },
     runningNs: Float64Array.from(threads, ({ slices }) => slices.runningNs),
     groups: threads.flatMap(groupTotals),

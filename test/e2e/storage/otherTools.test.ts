@@ -28,6 +28,8 @@ it('keeps the messages of a run through OTLP and Chrome JSON, and does not call 
   await cli('export', 'run.ctrace', '--format', 'chrome', '-o', 'run.json');
   const [title, counts] = (await cli('import', 'run.json', '-o', 'again.ctrace')).stderr.split('\n');
   expect([title, counts]).toEqual(['Imported run.json (Chrome JSON) into again.ctrace', expect.stringMatching(/ events · 2 messages$/)]);
+  const slices = JSON.parse(readFileSync(join(cwd, 'run.json'), 'utf8')).traceEvents.filter(({ ph }) => ['X', 'B', 'b'].includes(ph));
+  expect(counts).toMatch(new RegExp(`threads? · ${slices.length} spans · `));
   expect((await cli('info', 'again.ctrace')).stdout.split('\n')).toContain(counts);
   expect(exportLinesOf(join(cwd, 'again.ctrace'), 'message')).toMatchObject([{ name: 'ping', basis: 'imported' }, { name: 'pong' }]);
   expect((await cli('check', 'again.ctrace')).stdout).toContain('Not checked for problems');

@@ -122,6 +122,15 @@ describe('a flow', () => {
     expect(own.at(-1).attributes).toContainEqual({ key: 'messaging.destination.name', value: { stringValue: 'pay' } });
   });
 
+  it('names SQS in OTLP as the semantic conventions do', () => {
+    const fields = { library: 'sqs' };
+    const spans = spansOf(traceOfFlows([{ request: 'POST /', atMs: 10, sends: [1], fields }], [{ takes: [1], atMs: 30, fields }]));
+    expect(spans.flatMap(({ attributes }) => attributes)).toContainEqual({
+      key: 'messaging.system.name',
+      value: { stringValue: 'aws.sqs' },
+    });
+  });
+
   it('comes first if its last attempt failed, however fast it was', () => {
     const requests = [1, 2].map((id) => ({ request: `POST /${id}`, atMs: id * 10, sends: [id] }));
     const jobs = [

@@ -3,6 +3,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
+import { stepOf } from '../../support/nextSteps.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { programFiles, storedRun } from '../../support/storedRuns.ts';
 import { askWhy, flowsFolder } from '../../support/valueFlows.ts';
@@ -115,4 +116,12 @@ it('says which call has used the object of a package during the wait, and how to
   expect(answer.limit).toEqual({ message: expect.stringContaining('in the package settings'), option: '--include node_modules/settings' });
   const view = await sourceOfTrace(loadTrace(trace).trace).why({ kind: 'output', text: 'greeting hola' });
   expect(view.limit).toMatchObject({ packageName: 'settings' });
+});
+
+it('the next step says that a run has not failed only if it has ended with 0', () => {
+  const loaded = loadTrace(trace).trace;
+  const stepAfter = (ended) => stepOf({ ...loaded, header: { ...loaded.header, ended } }, { findings: [] });
+  expect(stepAfter({ code: 0, signal: null }).reason).toContain('This run has not failed');
+  expect(stepAfter({ code: null, signal: 'SIGINT' })).not.toHaveProperty('reason');
+  expect(stepAfter(null)).not.toHaveProperty('reason');
 });
