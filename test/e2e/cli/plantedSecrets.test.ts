@@ -4,9 +4,11 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { packRun } from '../../../src/host/traces/packRun.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { rewriteTexts } from '../../../src/host/traces/rewriteTexts.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { contentOf } from '../../support/contentOf.ts';
 import { commandLine, start } from '../../unit/cli/commandLine.ts';
 import { lazily } from '../support/inTurn.ts';
@@ -119,7 +121,7 @@ const leaksIn = (text: string): readonly string[] => [
   ...[card, login].filter((secret) => text.includes(secret)),
 ];
 
-const maskedQuotes = ['Command failed: false -p***', 'Cannot convert *** to a BigInt', 'Key (name)=(***)', 'declined ***'];
+const maskedQuotes = ['Command failed: …', 'Cannot convert … to a BigInt', 'Key (name)=(…)', 'declined ***'];
 const exports = ['html', 'ndjson', 'chrome', 'otlp', 'shiviz', 'mermaid'].map((format) => ['export', '--format', format]);
 const reports = [['check'], ['check', '--json'], ['check', '--markdown'], ['check', '--sarif'], ['steps'], ['info', '--json']];
 
@@ -150,9 +152,12 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     for (const path of ['copy', 'traces/a.ctrace']) {
       const content = contentOf(join(folder, path));
       expect({ path, leaks: leaksIn(content) }).toEqual({ path, leaks: [] });
-      for (const readable of ['pass: 3', 'GET /books/77', 'GET /reset/***', "login('admin', ", '*** *** ***', ...maskedQuotes])
+      for (const readable of ['pass: 3', 'GET /books/77', 'GET /reset/***', "login('admin', ", '*** *** ***'])
         expect(content).toContain(readable);
     }
+    const { observations } = loadTrace(join(folder, 'traces/a.ctrace')).trace;
+    const messages = observations.flatMap((each) => (each.kind === 'errorMessage' ? [each.text] : []));
+    for (const quote of maskedQuotes) expect(messages).toContainEqual(expect.stringContaining(quote));
   });
 
   it('are in no export and no report', async () => {
@@ -170,7 +175,8 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     const messageOf = (className) =>
       className === 'EvalError' ? `Incorrect API key provided: ${secrets.handled}` : `"${secrets.json}" is not valid JSON`;
     const maskError = ([id, depth, className, code = 0, _text, ...rest]) => [id, depth, className, code, messageOf(className), ...rest];
-    const rewriter = { mask: unmask, maskValue: <Fields>(fields: Fields) => fields, maskError };
+    const maskObservation = (code, fields) => (code === observationTypes.error.code ? maskError(fields) : fields);
+    const rewriter = { mask: unmask, maskValue: <Fields>(fields: Fields) => fields, maskObservation };
     const older = threads.map((thread) => ({
       ...thread,
       frames: thread.frames.map(({ records, startNs, payload }) => ({ records, startNs, payload: rewriteTexts(payload, rewriter) })),

@@ -63,6 +63,8 @@ export class LiteralIndex implements Literals {
   readonly #builtIns = attempt(() => bindingWithoutWarning('natives'));
   readonly #nearFiles: ScanQueue;
   readonly #distantFiles: ScanQueue;
+  /** They wait behind the user's code, because one of them can have a megabyte. */
+  readonly #nearBuiltIns = new Set<string>(wordingOfNode);
   /** How many modules of each list are in a queue. */
   readonly #queued = { own: 0, packages: 0, builtIns: 0 };
 
@@ -82,7 +84,7 @@ export class LiteralIndex implements Literals {
     this.#distantFiles = new ScanQueue({ literal: (text) => phrases.addLiteral(text, isPhrase) });
   }
 
-  /** Whether the index has all code that was loaded before the last call of {@link advance}. */
+  /** Whether the index has all code that was known at the last call of {@link advance}. */
   get isComplete(): boolean {
     return this.#nearFiles.isDone && this.#distantFiles.isDone;
   }
@@ -90,8 +92,9 @@ export class LiteralIndex implements Literals {
   /** Makes the files on the stack of an error near. A stack is a text that the program can set, so only loaded code counts. */
   addStack(scripts: readonly string[]): void {
     for (const script of scripts) {
-      const name = script.startsWith(builtInPrefix) ? script : this.#source.findModule(script);
+      const name = this.#source.findModule(script);
       if (name !== undefined) this.#nearFiles.add(name);
+      else if (script.startsWith(builtInPrefix)) this.#nearBuiltIns.add(script);
     }
   }
 
@@ -105,8 +108,8 @@ export class LiteralIndex implements Literals {
   #queueLoaded(): void {
     const queued = this.#queued;
     const { ownModules, packageModules } = this.#source;
-    for (const name of wordingOfNode) this.#nearFiles.add(name);
     for (; queued.own < ownModules.length; queued.own++) this.#nearFiles.add(ownModules[queued.own]!.name);
+    for (const name of this.#nearBuiltIns) this.#nearFiles.add(name);
     for (; queued.packages < packageModules.length; queued.packages++) this.#distantFiles.add(packageModules[queued.packages]!.name);
 
     const loadedByNode = dataProperty(process, 'moduleLoadList') as readonly string[];
