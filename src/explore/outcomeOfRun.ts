@@ -12,13 +12,14 @@ export function outcomeOfRun(run: Run): RunOutcome {
     ending: endingOf(run),
     error: failure?.error ?? null,
     signature: failure?.signature ?? null,
-    message: run.deadlock === undefined ? failure?.error : undefined,
+    message: (run.deadlock ?? run.neverSettled) === undefined ? failure?.error : undefined,
     hasTestReport: hasReportOfTests(run.output),
   };
 }
 
-function endingOf({ ended, deadlock, failure, isLeftWaiting, livelockAt }: Run): Ending {
+function endingOf({ ended, deadlock, neverSettled, failure, isLeftWaiting, livelockAt }: Run): Ending {
   if (deadlock !== undefined) return 'deadlock';
+  if (neverSettled !== undefined) return 'stuck';
   if (livelockAt !== undefined) return 'livelock';
   if (ended === 'timeLimit') return 'timeout';
   if (failure !== null) return 'failed';

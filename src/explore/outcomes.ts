@@ -29,7 +29,7 @@ export interface SeenOutcome<AnyRun> extends RunOutcome {
 }
 
 /** Failures come first. */
-const endings: readonly Ending[] = ['deadlock', 'livelock', 'failed', 'timeout', 'waiting', 'passed'];
+const endings: readonly Ending[] = ['deadlock', 'stuck', 'livelock', 'failed', 'timeout', 'waiting', 'passed'];
 const maxComparedOrders = 10_000;
 /** If this share of at least so many runs have outcomes of their own, a list of them says nothing about orders. */
 const varying = { share: 0.9, runs: 10 };

@@ -5,7 +5,7 @@ import { hashText } from '../model/schedule/random.ts';
 import { type Schedule, type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { maskSecrets, maskStart } from '../model/texts/secrets.ts';
-import { checksumOf, noFailure, savedDeadlock, withoutMessage } from './savedErrors.ts';
+import { checksumOf, noFailure, savedDeadlock, savedNeverSettled, withoutMessage } from './savedErrors.ts';
 
 interface Failure {
   /** One line for the user. */
@@ -26,7 +26,7 @@ export interface Run extends ScheduledRun {
 /** False if two commands, each as `<thread> <step id>`, have used different rows. */
 export type RowConflicts = (a: string, b: string) => boolean;
 
-/** Runs the command, and adds its deadlock to a run that ends with code 0. Several calls may be pending. */
+/** Runs the command, and adds its stuck calls to a run that ends with code 0. Several calls may be pending. */
 export interface Runner {
   /** Without source maps it is faster, but the lines of compiled files are wrong. Rejects if the exploration is canceled. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun>;
@@ -65,13 +65,14 @@ export function findUsualErrors(output: string): readonly string[] {
   return [...new Set(lines.map(withoutDetails))];
 }
 
-/** A deadlock decides the signature only if nothing else has failed, because the search does not look for one in other runs. */
+/** Stuck calls decide the signature only if nothing else has failed, because the search does not look for them in other runs. */
 export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): Run {
   const failure = run.ended === 0 ? null : readFailure(run, usualErrors);
   if (run.livelockAt !== undefined) return { ...run, failure: { ...failure!, error: describeLivelock(run.livelockAt) } };
-  if (run.deadlock === undefined) return { ...run, failure };
+  const stuck = run.deadlock ?? run.neverSettled;
+  if (stuck === undefined) return { ...run, failure };
 
-  const { message, place } = run.deadlock;
+  const { message, place } = stuck;
   const located = place === null ? message : `${message.replace(/\.$/, '')} (${place}).`;
   if (failure === null) return { ...run, failure: { error: located, signature: withoutDetails(message) } };
   return { ...run, failure: { ...failure, error: `${located} ${failure.error}` } };
@@ -127,10 +128,16 @@ function withoutVolatileWords(line: string): string {
 }
 
 /** Its failure for a schedule, without any message that the program has printed. */
-export function failureToSave({ failure, ended, deadlock }: Run): Failure {
+export function failureToSave(run: Run): Failure {
+  const { failure } = run;
   if (failure === null) return noFailure;
-  const error = deadlock === undefined ? (withoutMessage(failure.error) ?? describeEnd(ended)) : savedDeadlock;
-  return { error, signature: checksumOf(failure.signature), details: failure.details, place: failure.place };
+  return { error: errorToSave(run), signature: checksumOf(failure.signature), details: failure.details, place: failure.place };
+}
+
+function errorToSave({ failure, ended, deadlock, neverSettled }: Run): string {
+  if (deadlock !== undefined) return savedDeadlock;
+  if (neverSettled !== undefined) return savedNeverSettled;
+  return withoutMessage(failure!.error) ?? describeEnd(ended);
 }
 
 /** A hash of the order of its steps. */

@@ -10,6 +10,9 @@ export const noFailure: ScheduleFile['failure'] = { error: '', signature: '' };
 /** What a schedule has as the error of a run with a deadlock. */
 export const savedDeadlock = 'Deadlock';
 
+/** What a schedule has as the error of a run whose calls never settled. */
+export const savedNeverSettled = 'Calls never settled';
+
 export function checksumOf(text: string): string {
   return `#${hashText(text).toString(36)}`;
 }

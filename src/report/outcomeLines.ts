@@ -16,6 +16,7 @@ const endingTexts: Readonly<Record<Ending, () => string>> = {
   passed: () => t('passes'),
   failed: () => t('fails'),
   deadlock: () => t('deadlocks'),
+  stuck: () => t('leaves calls that never settle'),
   livelock: () => t('polls forever'),
   waiting: () => t('ends with calls waiting'),
   timeout: () => t('does not end'),

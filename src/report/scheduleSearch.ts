@@ -30,6 +30,7 @@ export function scheduleSearchReport(report: SchedulesReport): readonly Paragrap
 function verdictOfAllOrders(report: AllOrdersReport): readonly Paragraph[] {
   const { runs, outcomes, isComplete } = report;
   const duration = formatDuration(report.durationMs * 1e6);
+  if (runs === 0 && !report.isCanceled) return [stoppedLines(report)];
   if (runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.')]];
   const failing = outcomes.filter(({ error }) => error !== null).length;
   const seen = translateCount(outcomes.length, 'outcome', 'outcomes');
@@ -104,6 +105,7 @@ function verdictOfDelays(report: DelaysReport): readonly Paragraph[] {
       const ifItHangs = report.hasReset
         ? ' If it hangs, try the command of --reset alone, or set a --timeout.'
         : ' If it hangs, set a --timeout.';
+      if (report.runs === 0 && !report.isCanceled) return [stoppedLines(report)];
       if (report.runs === 0) return [[canceledLine(duration, ifItHangs), ...caveats]];
       const effort = `${translateCount(report.orders, 'different order', 'different orders')}, ${duration}`;
       const unconfirmed = t(
@@ -119,6 +121,12 @@ function verdictOfDelays(report: DelaysReport): readonly Paragraph[] {
       ];
     }
   }
+}
+
+/** The time of the search has ended during its first run. */
+function stoppedLines({ doubts }: SchedulesReport): Paragraph {
+  const stopped = doubts.filter((doubt) => describesLimit(doubt, 'stoppedRun'));
+  return [{ text: t('Nothing was checked, because the first run did not end in time.'), emphasis: 'heading' }, ...doubtLines(stopped)];
 }
 
 function leftWaitingLine({ runs, places }: LeftWaiting): Line {

@@ -32,8 +32,8 @@ export interface Operation {
   answers?: AnswerEnds;
   /** Of a file operation that is called with a path. */
   path?: string;
-  /** Of a file operation: its native function, with its path or descriptor. */
-  fileCall?: { readonly name: string; readonly file: unknown };
+  /** What the next step of a file operation does. */
+  fileCall?: FileCall;
   /** Of a socket: the id of the server that has accepted it, or the address that it has dialed. */
   server?: string;
   /** Of an accepted socket: its other end, or null if that is not in this thread. */
@@ -46,6 +46,19 @@ export interface Operation {
   ports?: Operation[];
   /** Whether another process or thread causes its callbacks. */
   isExternal?: boolean;
+}
+
+export interface FileCall {
+  /** The native function, or the class of a job. */
+  readonly name: string;
+  /** Its path or descriptor. */
+  readonly file: unknown;
+  /** The arguments of the native function, unless the step is a part of a split operation. */
+  readonly args?: readonly unknown[] | undefined;
+  /** Set if the step writes the contents of a split operation. */
+  readonly writtenBytes?: number | undefined;
+  /** Set if this or a later step of the operation uses a further file. */
+  readonly usesOtherFiles?: boolean;
 }
 
 export interface RunningStep {

@@ -7,6 +7,7 @@ import type { OperationSite } from '../model/schedule/schedule.ts';
 import type { FindOriginalColumn } from '../model/source/columnEdits.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { isInPackage } from '../model/userCode.ts';
+import { isWrapperName } from '../tracer/base/patch.ts';
 import type { Internals } from './internals.ts';
 import { isTestRunner, type Project } from './project.ts';
 import type { Scripts } from './scripts.ts';
@@ -18,6 +19,8 @@ export interface Site extends OperationSite {
   readonly origin: string;
   /** The line of `userCode` in the running script, which may differ from that in its source. */
   readonly userLine: string | undefined;
+  /** Set for the timer of a timeout of `node:test`, if {@link Sites.ordersTestTimers} is. */
+  readonly isDeadline?: boolean | undefined;
   /** The number of operations so far. */
   count: number;
 }
@@ -35,7 +38,11 @@ interface Caller {
 const maxFrames = 40;
 /** Frames that only run callbacks don't count. */
 const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks)|async_hooks)$/;
+/** These modules call only the functions that they were given. */
+const passesCallsOn = /^node:(internal\/(timers|process\/task_queues|util)|events|util)$/;
 const addsReaction = /^(?:then|catch|finally)$/;
+/** The timers of this module are the timeouts of tests, hooks, `t.plan` and `t.waitFor`, and the pause that `poller` makes for the last. */
+const testModule = 'node:internal/test_runner/test';
 const { captureStackTrace } = Error;
 const unknownSite: OperationSite = { api: '', call: null, userCode: null, isIndirect: false, isBackground: true };
 
@@ -45,6 +52,8 @@ export function hasOwnLine({ call, key, origin }: Site): boolean {
 }
 
 export class Sites {
+  /** Whether the timers that a test of `node:test` asks for belong to the program, as in a chosen order. */
+  ordersTestTimers = false;
   readonly #internals: Internals;
   readonly #project: Project;
   readonly #log: ThreadLog;
@@ -87,14 +96,22 @@ export class Sites {
     const apiName = isContinued ? running.api : (nameOf(api) ?? type);
     const ofUser =
       cause === undefined ? { userCode: this.#locate(userCode), isIndirect: false } : { userCode: cause.userCode, isIndirect: true };
-    return this.#add(name, { userLine: userLine ?? cause?.userLine }, { api: apiName, call: location, ...ofUser, isBackground });
+    const facts = { userLine: userLine ?? cause?.userLine };
+    const isOfTest = this.ordersTestTimers && type === 'Timeout' && call.getFileName() === testModule;
+    if (!isOfTest) return this.#add(name, facts, { api: apiName, call: location, ...ofUser, isBackground });
+    const isDeadline = nameOf(call) !== 'poller';
+    const description = { api: isDeadline ? 'timeout' : 'waitFor', call: location, ...ofUser, isBackground: false };
+    return this.#add(name, { ...facts, isDeadline }, description);
   }
 
   /** A site for what Node.js starts on behalf of `parent`. */
   derive(type: string, parent: Site | undefined, isBackground: boolean = parent?.isBackground ?? true): Site {
     const name = `${type} ${parent?.origin ?? ''}`;
     const { api, call, userCode, isIndirect } = parent ?? unknownSite;
-    return this.#sites.get(name) ?? this.#add(name, parent ?? {}, { api: api || type, call, userCode, isIndirect, isBackground });
+    return (
+      this.#sites.get(name) ??
+      this.#add(name, { ...parent, isDeadline: undefined }, { api: api || type, call, userCode, isIndirect, isBackground })
+    );
   }
 
   /** Whether the running code works for the loader of modules, and not for a file of the user. */
@@ -169,13 +186,23 @@ export class Sites {
     return running.call?.file === running.userCode.file;
   }
 
+  /** Whether the program has called `running`, or has passed it as a callback. Node.js and the tracer also call functions for themselves. */
+  isCallerProgram(running: CallableFunction): boolean {
+    const isOwn = (frame: NodeJS.CallSite): boolean => dirname(frame.getFileName()!) === this.#ownFolder;
+    const scripts = this.#captureFrames(maxFrames, running).filter((frame) => frame.getFileName());
+    const caller = scripts.find((frame) => !isOwn(frame) || !isWrapperName(nameOf(frame) ?? ''));
+    if (caller === undefined) return true;
+    const { path, kind } = this.#scriptOf(caller)!;
+    return kind === 'user' || kind === 'package' || passesCallsOn.test(path);
+  }
+
   hasUserCodeOnStack(): boolean {
     return this.#findCaller().userCode !== undefined;
   }
 
-  #add(name: string, { origin, userLine }: Partial<Site>, description: OperationSite): Site {
+  #add(name: string, { origin, userLine, isDeadline }: Partial<Site>, description: OperationSite): Site {
     const key = hashText(name).toString(36);
-    const site = { ...description, key, origin: origin ?? key, userLine, count: 0 };
+    const site = { ...description, key, origin: origin ?? key, userLine, isDeadline, count: 0 };
     this.#sites.set(name, site);
     this.#log.write(['site', key, description]);
     return site;

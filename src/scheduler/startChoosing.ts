@@ -3,6 +3,7 @@
 import type { ChoicePlan } from '../model/schedule/choices.ts';
 import { intercept } from '../tracer/base/patch.ts';
 import { watchMemoryDatabases } from './accesses/memoryDatabases.ts';
+import { watchUnknownFunctions } from './accesses/unknownFunctions.ts';
 import type { Clocks } from './clocks.ts';
 import type { Internals } from './internals.ts';
 import { type ChoosingParts, ChosenOrder } from './loop/chooseOrder.ts';
@@ -62,6 +63,9 @@ export function startChoosing(surroundings: Surroundings, firstPlan: ChoicePlan)
   intercept(process, 'reallyExit', (exit, self, args) => {
     accesses.noteExit();
     return Reflect.apply(exit, self, args);
+  });
+  watchUnknownFunctions(surroundings.internals, sites, (name) => {
+    if (accesses.hasCodeRun) logLimit('unknownFunction', `${name} (${accesses.line})`);
   });
   accesses.start();
   watchMemoryDatabases(surroundings.internals, {

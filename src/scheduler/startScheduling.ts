@@ -132,6 +132,7 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   const accesses = choices && new Accesses(internals, { operations, sites, lookup, root: contract.root, ownFolders, log, logLimit });
   if (accesses !== undefined) fileTimes.onTimes = (timesMs) => accesses.noteFileTimes(timesMs);
   const hasChosenOrder = choices !== undefined || recorded?.sleepsAnyTime === true;
+  sites.ordersTestTimers = hasChosenOrder;
   new ThreadPool(internals, parts, resources, hasChosenOrder ? new WholeFiles(operations, recorded) : undefined).install();
   if (hasChosenOrder) replaceSqliteDates(internals, () => clocks.readDate());
   informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: wallClock.share() }));

@@ -14,7 +14,7 @@ import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 
 /** What the fresh process adds to each run with the same ending. */
-type Verdict = Partial<Pick<ScheduledRun, 'deadlock' | 'isLeftWaiting'>> & { readonly stderr?: string };
+type Verdict = Partial<Pick<ScheduledRun, 'deadlock' | 'neverSettled' | 'isLeftWaiting'>> & { readonly stderr?: string };
 
 /** How a run has ended. */
 interface Ending {
@@ -64,17 +64,20 @@ function endingInKeptRunner(run: ScheduledRun, usualErrors: () => readonly strin
   return key === undefined ? null : { key, judge: (fresh) => (signatureOf(fresh) === key ? {} : null) };
 }
 
-/** A warm process only imitates how Node.js reports an error, and has no trace in which to look for a deadlock. Its verdict adds both. */
+/** A warm process only imitates how Node.js reports an error, and has no trace in which to look for stuck calls. Its verdict adds both. */
 function endingInWarmProcess(run: CommandRun): Ending {
   const { stdout, stderr } = run.streams!;
   const waitingLines = run.waitingLines ?? [];
   // Calls that wait at the same lines can still wait for different things.
   const mayDiffer = waitingLines.length > 0 && !run.waitsOnlyForExit;
   return {
-    key: contentKey(JSON.stringify([run.ended, run.livelockAt, stderr, waitingLines, mayDiffer && stdout])),
+    key: contentKey(
+      JSON.stringify([run.ended, run.livelockAt, stderr, waitingLines, mayDiffer && stdout, run.ended === 0 && run.codePath]),
+    ),
     judge(fresh) {
-      const { deadlock, isLeftWaiting } = fresh;
-      return areAlike(run, fresh) ? { deadlock, ...(isLeftWaiting && { isLeftWaiting }), stderr: fresh.streams!.stderr } : null;
+      const { deadlock, neverSettled, isLeftWaiting } = fresh;
+      if (!areAlike(run, fresh)) return null;
+      return { deadlock, neverSettled, ...(isLeftWaiting && { isLeftWaiting }), stderr: fresh.streams!.stderr };
     },
   };
 }

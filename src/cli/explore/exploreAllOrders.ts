@@ -2,6 +2,7 @@
 
 import { AllOrders, type OrdersState } from '../../explore/orders/allOrders.ts';
 import { explainOrder } from '../../explore/orders/explainOrder.ts';
+import { timeIsUp } from '../../explore/timeLimit.ts';
 import { identifySearch, readSearchState, type SearchIdentity, saveSearch, statePathOf } from '../../host/explore/savedSearch.ts';
 import { describeObstacle } from '../../model/schedule/keptRunner.ts';
 import type { Limit } from '../../model/schedule/limits.ts';
@@ -39,7 +40,8 @@ export async function exploreAllOrders(request: AllOrdersRequest, installation: 
   try {
     command.limits.add(saved?.limits ?? []);
     const runner = new OrderRunner(session);
-    const search = await searchOrders(runner, saved, request);
+    const search = await searchOrders(runner, saved, session);
+    command.searchEndMs = Number.POSITIVE_INFINITY;
     const doubts = [...search.doubts, ...command.limits.doubts];
     const isOutputVarying = search.outcomes.hasTestReport;
     const seen = isOutputVarying ? search.outcomes.listEndings() : search.outcomes.list();
@@ -73,22 +75,31 @@ export async function exploreAllOrders(request: AllOrdersRequest, installation: 
 }
 
 /** If the warm process turns out to be unreliable, it starts again with new processes, and does not trust the saved state either. */
-async function searchOrders(runner: OrderRunner, saved: SavedState | undefined, request: ExploreRequest): Promise<AllOrders> {
+async function searchOrders(runner: OrderRunner, saved: SavedState | undefined, session: Session): Promise<AllOrders> {
+  const { command, request } = session;
   let isTimeUp = (): boolean => false;
   const jobs = (): number => (runner.isWarm && search.runs < runsBeforeFurtherJobs ? 1 : jobsOf(request));
   const search: AllOrders = new AllOrders(runner, { ...request, jobs, isTimeUp: () => isTimeUp() });
   const explore = async (): Promise<void> => {
     if (saved !== undefined) await search.restore(saved);
-    isTimeUp = startClock(request.searchMs ?? Number.POSITIVE_INFINITY);
+    const searchMs = request.searchMs ?? Number.POSITIVE_INFINITY;
+    isTimeUp = startClock(searchMs);
+    command.searchEndMs = performance.now() + searchMs;
     await search.explore();
     await runner.checkFirstOrder();
+    if (!search.hasPassed) return;
+    for await (const run of runner.runWithExtremeSleeps()) {
+      search.addIfFailing(run);
+      if (!search.hasPassed || isTimeUp()) return;
+    }
   };
   try {
     await unlessCanceled(explore(), request.signal);
     return search;
   } catch (error) {
+    if (error === timeIsUp) return search;
     if (!(error instanceof WarmRunDiffers)) throw error;
-    return searchOrders(runner, undefined, request);
+    return searchOrders(runner, undefined, session);
   }
 }
 
@@ -110,9 +121,9 @@ function keepState(
 ): string | undefined {
   if (state === undefined) return undefined;
   const statePath = statePathOf(path);
-  const isSaved = saving.save(statePath, () =>
-    saveSearch(statePath, identify(), { ...state, limits: command.limits.all, durationMs } satisfies SavedState),
-  );
+  // The order of a stopped run is still open.
+  const limits = command.limits.all.filter(([kind]) => kind !== 'stoppedRun');
+  const isSaved = saving.save(statePath, () => saveSearch(statePath, identify(), { ...state, limits, durationMs } satisfies SavedState));
   return isSaved ? statePath : undefined;
 }
 
@@ -125,7 +136,7 @@ async function judge(
   if (!failing) return { kind: 'noFailure', unconfirmed: 0, error: null };
 
   const { request } = session;
-  const found = { seed: request.seed, failing, ...explainOrder(failing, passing) };
+  const found = { seed: failing.schedule.seed, failing, ...explainOrder(failing, passing) };
   const recordsTimelines = request.recordsTimelines && !request.signal.aborted && failing.ended !== 'timeLimit';
   const failure = recordsTimelines
     ? await withTimelines(found, usualErrors, session, installation)

@@ -3,10 +3,11 @@
 import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
 import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
 import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
-import { TimeLimit } from '../../explore/timeLimit.ts';
+import { TimeLimit, timeIsUp } from '../../explore/timeLimit.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
 import { describeObstacle } from '../../model/schedule/keptRunner.ts';
 import { type DelaysReport, defaultAllOrdersMs, type ExplorationVerdict, type SchedulesReport } from '../../model/schedule/report.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { exploreAllOrders } from './exploreAllOrders.ts';
@@ -21,6 +22,7 @@ import {
   keptOutput,
   openSession,
   outcomeFilesOf,
+  requireEnded,
   runFirst,
   type Session,
   saveRun,
@@ -91,7 +93,9 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
     isCanceled: request.signal.aborted,
   });
   try {
-    await unlessCanceled(exploration.explore(), request.signal);
+    await unlessCanceled(exploration.explore(), request.signal).catch((error: unknown) => {
+      if (error !== timeIsUp) throw error;
+    });
     if (givesWay() && !request.signal.aborted) return null;
     const { usualErrors, hasPassed, unconfirmed, waitingLines } = exploration;
     if (exploration.failure === undefined) {
@@ -115,19 +119,30 @@ async function exploreDelays(request: DelaysRequest, installation: Installation)
 }
 
 function createRunner(session: Session, keptRuns: KeptRuns): Runner {
-  const { command, deadlocks } = session;
-  let isFirst = true;
+  const { command, stuckCalls } = session;
+  let baseline: ScheduledRun | undefined;
   return {
-    replay: async (schedule, usesSourceMaps) => deadlocks.judge(await keptRuns.replay(schedule, usesSourceMaps)),
+    replay: async (schedule, usesSourceMaps) => stuckCalls.judgeAgainst(await keptRuns.replay(schedule, usesSourceMaps), baseline!),
     sharesData: () => command.servers.all.length > 0,
     findVariables: (run) => findVariables(command, run),
     findRowConflicts: (run) => findRowConflicts(command, run),
     async run(plan, usesSourceMaps) {
-      if (!isFirst) return deadlocks.judge(await keptRuns.run(plan, usesSourceMaps));
-      isFirst = false;
-      return deadlocks.judge(await runFirst(() => command.run(plan, usesSourceMaps), session));
+      if (baseline !== undefined) return stuckCalls.judgeAgainst(await keptRuns.run(plan, usesSourceMaps), baseline);
+      baseline = await runFirst(() => runWithinSearch(() => command.run(plan, usesSourceMaps), session), session);
+      return stuckCalls.judgeAgainst(baseline, baseline);
     },
   };
+}
+
+/** The first run sets the time limit of the others, so only `--for` can stop it early. A suite of tests may just be slow, and goes on. */
+async function runWithinSearch(start: () => Promise<ScheduledRun>, session: Session): Promise<ScheduledRun> {
+  const { command, request } = session;
+  if (request.kind === 'program' && request.searchMs !== null) command.searchEndMs = performance.now() + request.searchMs;
+  try {
+    return requireEnded(await start(), session);
+  } finally {
+    command.searchEndMs = Number.POSITIVE_INFINITY;
+  }
 }
 
 function describeOutcomes(
@@ -146,23 +161,23 @@ function isSmall({ baseline }: Exploration, { request }: Session): boolean {
 }
 
 /** A deadlock can be the cause of a timeout or of a failed assertion, so the run of the report is checked for one. */
-async function withDeadlock(failing: Run, usualErrors: readonly string[], { deadlocks, request }: Session): Promise<Run> {
-  const explained = await unlessCanceled(deadlocks.explain(failing), request.signal);
+async function withDeadlock(failing: Run, usualErrors: readonly string[], { stuckCalls, request }: Session): Promise<Run> {
+  const explained = await unlessCanceled(stuckCalls.explain(failing), request.signal);
   return explained?.deadlock === undefined ? failing : classifyRun(explained, usualErrors);
 }
 
 async function describeWithoutFailure(
   { baseline, hasPassed, unconfirmed, waitingLines }: Pick<Exploration, 'baseline' | 'hasPassed' | 'unconfirmed' | 'waitingLines'>,
-  { deadlocks, request, timeLimit }: Session,
+  { stuckCalls, request, timeLimit }: Session,
 ): Promise<ExplorationVerdict> {
   if (hasPassed || !baseline?.failure)
     return {
       kind: 'noFailure',
       unconfirmed: unconfirmed.length,
       error: unconfirmed[0]?.failure?.error ?? null,
-      leftWaiting: deadlocks.describeLeftWaiting(waitingLines),
+      leftWaiting: stuckCalls.describeLeftWaiting(waitingLines),
     };
-  const passes = timeLimit.isUp() ? null : await unlessCanceled(deadlocks.passesUnscheduled(baseline), request.signal);
+  const passes = timeLimit.isUp() ? null : await unlessCanceled(stuckCalls.passesUnscheduled(baseline), request.signal);
   return {
     kind: 'alwaysFails',
     error: baseline.failure.error,

@@ -31,6 +31,7 @@ export async function printSearch(
     process.stderr.write(`The schedule of a passing run is in ${printable(report.file)}\n`);
   if (report.kind !== 'noFailure' || report.unconfirmed > 0) process.exitCode = exitCodes.commandFailed;
   else if (report.isCanceled) process.exitCode = exitCodes.canceled;
+  else if (report.runs === 0) process.exitCode = exitCodes.nothingChecked;
   else if (failsOnDoubt && report.doubts.length > 0) process.exitCode = exitCodes.commandFailed;
 }
 

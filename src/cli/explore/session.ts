@@ -5,20 +5,21 @@ import { resolve } from 'node:path';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { errorLine, failureToSave, hasReportOfTests, linesOf, type Run, shownOutput } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
-import { TimeLimit } from '../../explore/timeLimit.ts';
+import { TimeLimit, timeIsUp } from '../../explore/timeLimit.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
-import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { overtimeMs, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type { DecidingEvent, DelaysReport, ExplorationProgress, FailureExplanation, FoundFailure } from '../../model/schedule/report.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import { formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
-import { Deadlocks } from './deadlocks.ts';
 import type { OutcomeFiles } from './reportOutcomes.ts';
 import { requireTests } from './requireTests.ts';
 import { Saving } from './saving.ts';
+import { StuckCalls } from './stuckCalls.ts';
 
 export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
   readonly seed: number;
@@ -36,7 +37,7 @@ export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'schedu
 
 export interface Session {
   readonly command: ScheduledCommand;
-  readonly deadlocks: Deadlocks;
+  readonly stuckCalls: StuckCalls;
   /** Of the schedule's file. */
   readonly path: string;
   readonly request: ExploreRequest;
@@ -58,7 +59,7 @@ export function openSession(
   const path = prepareOutputPath('schedule', request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload, scheduler });
   command.limitMs = request.limitMs ?? firstLimitMs;
-  return { command, deadlocks: new Deadlocks(command, timeLimit), path, request, saving: new Saving(), timeLimit };
+  return { command, stuckCalls: new StuckCalls(command, timeLimit), path, request, saving: new Saving(), timeLimit };
 }
 
 /** The first run sets the time limit of the others, and shows whether there is anything to check. @throws HostError if there is not */
@@ -75,6 +76,13 @@ export async function runFirst(start: () => Promise<ScheduledRun>, { command, re
   const reason = (lines.find((line) => errorLine.test(line)) ?? lines.at(-1))?.slice(0, 200);
   const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;
   throw new HostError('INPUT_MISSING', reason === undefined ? problem : `${problem}: ${reason}`);
+}
+
+/** @throws timeIsUp if the run was stopped. The report then says so. */
+export function requireEnded<AnyRun extends ScheduledRun>(run: AnyRun, { command }: Session): AnyRun {
+  if (!run.isStopped) return run;
+  command.limits.add([['stoppedRun', formatDuration(overtimeMs * 1e6)]]);
+  throw timeIsUp;
 }
 
 export function jobsOf({ isInPlace, jobs, reset }: ExploreRequest, hasOutsideServer = false): number {

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { hasDiverged } from '../../explore/divergence.ts';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
-import { classifyRun, type Run, repeatsResult } from '../../explore/run.ts';
+import { classifyRun, type Run, repeatsResult, withoutDetails } from '../../explore/run.ts';
 import type { TimeLimit } from '../../explore/timeLimit.ts';
 import { HostError } from '../../host/errors.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
@@ -18,7 +18,7 @@ import {
   orderMarks,
   startMarks,
 } from '../../model/schedule/report.ts';
-import { beforeStart } from '../../model/schedule/schedule.ts';
+import { beforeStart, type StuckFinding } from '../../model/schedule/schedule.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { withoutValues } from '../../model/stored/withoutValues.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -33,9 +33,9 @@ import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 import { exploredRunToShare } from '../output/sharedValues.ts';
 import { unlessCanceled } from './cancelation.ts';
-import { withDeadlockOfTrace } from './deadlocks.ts';
 import { areAtOneLine, nameCalls } from './namedCalls.ts';
 import { keepFailure, type Session } from './session.ts';
+import { withFindingsOfTrace } from './stuckCalls.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 
 interface Recorder {
@@ -126,7 +126,8 @@ async function recordIfSame(
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
   if (recorded !== null && !existsSync(trace)) throw new HostError('OUTPUT_UNWRITABLE', `${trace}: cannot be written`);
   const hasFollowed = recorded !== null && !hasDiverged(run, recorded);
-  if (hasFollowed && repeatsResult(classifyRun(withDeadlockOfTrace(recorded, trace), usualErrors), run)) return trace;
+  const isSameWarning = ({ message }: StuckFinding): boolean => withoutDetails(message) === run.failure?.signature;
+  if (hasFollowed && repeatsResult(classifyRun(withFindingsOfTrace(recorded, trace, isSameWarning), usualErrors), run)) return trace;
   removeOwn(trace);
   return null;
 }

@@ -1,8 +1,8 @@
 // `trace-concurrency replay`: runs a command in the order of a saved failure.
 
 import { resolve } from 'node:path';
-import { classifyRun } from '../../explore/run.ts';
-import { savedDeadlock } from '../../explore/savedErrors.ts';
+import { classifyRun, withoutDetails } from '../../explore/run.ts';
+import { isSavedAs, savedDeadlock, savedNeverSettled } from '../../explore/savedErrors.ts';
 import { findExploredCommand, readSchedule } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
@@ -12,7 +12,7 @@ import { UsageError } from '../../host/options/usageError.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
-import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import type { ScheduledRun, StuckFinding } from '../../model/schedule/schedule.ts';
 import { type ClusterScheduleFile, isOfCluster, type ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import { serverLines } from '../../report/outsideServers.ts';
 import { translateText } from '../../text/translate.ts';
@@ -20,11 +20,11 @@ import { namesCommand, readProgramOrCluster } from '../arguments/readProgram.ts'
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { readConsent } from '../explore/consentOptions.ts';
-import { Deadlocks, withDeadlockOfTrace } from '../explore/deadlocks.ts';
 import { replayCluster } from '../explore/faults/replayCluster.ts';
 import { readCount, readMs, readReset } from '../explore/optionValues.ts';
 import { replayHelp } from '../explore/replayHelp.ts';
 import { describeReplay } from '../explore/replayText.ts';
+import { StuckCalls, withFindingsOfTrace } from '../explore/stuckCalls.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
@@ -84,15 +84,19 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
     debuggedThread: isDebugged ? file.thread : null,
     trace: trace === undefined ? undefined : resolve(trace),
   };
-  const deadlocks = new Deadlocks(command);
-  const withDeadlock = async (run: ScheduledRun): Promise<ScheduledRun> => {
-    if (options.trace !== undefined) return withDeadlockOfTrace(run, options.trace);
-    return file.failure.error === savedDeadlock ? deadlocks.explain(run) : deadlocks.judge(run);
+  const stuckCalls = new StuckCalls(command);
+  // With delays, only the search has known which warnings the program also has without them.
+  const isFailure = ({ message }: StuckFinding): boolean =>
+    file.threads.some(({ sleepsAnyTime }) => sleepsAnyTime) || isSavedAs(file.failure.signature, withoutDetails(message));
+  const withStuckCalls = async (run: ScheduledRun): Promise<ScheduledRun> => {
+    if (options.trace !== undefined) return withFindingsOfTrace(run, options.trace, isFailure);
+    if (run.ended === 0) return stuckCalls.judge(run, isFailure, file.failure.error === savedNeverSettled ? file.failure.error : '');
+    return file.failure.error === savedDeadlock ? stuckCalls.explain(run) : run;
   };
   const results = new Map<string, number>();
   try {
     for (let count = 0; count < (times ?? 1); count++) {
-      const run = classifyRun(await withDeadlock(await command.replay(file, options)), file.usualErrors);
+      const run = classifyRun(await withStuckCalls(await command.replay(file, options)), file.usualErrors);
       const text = describeReplay(file, run, command.servers.all);
       results.set(text, (results.get(text) ?? 0) + 1);
       if (run.failure !== null) process.exitCode = exitCodes.commandFailed;

@@ -8,11 +8,15 @@ import type { SearchOptions } from '../exploration.ts';
 import { outcomeOfRun } from '../outcomeOfRun.ts';
 import { Outcomes } from '../outcomes.ts';
 import { classifyRun, errorLine, findUsualErrors, type Run, withoutDetails } from '../run.ts';
+import { timeIsUp } from '../timeLimit.ts';
 import { explainOrder } from './explainOrder.ts';
 import { type Attempt, OrderTree, type TreeState } from './orderTree.ts';
 
 export interface ChoosingRunner {
-  /** Adds its deadlock to the run. Several calls may be pending. Rejects if the search is canceled. `furtherOrders`: those known to follow. */
+  /**
+   * Adds its stuck calls to the run. Several calls may be pending. Rejects if the search is canceled, and with `timeIsUp` if the run was
+   * stopped. `furtherOrders`: those known to follow.
+   */
   choose(plan: ChoicePlan, furtherOrders: number): Promise<ScheduledRun>;
   /** Whether a run has used something whose order can't be chosen, so that further runs would prove nothing. */
   isOutOfScope(): boolean;
@@ -111,7 +115,19 @@ export class AllOrders {
       } else if (this.#pending.size > 0) await Promise.race(this.#pending);
       else break;
     }
-    if (errors.length > 0) throw errors[0];
+    const problems = errors.filter((error) => error !== timeIsUp);
+    if (problems.length > 0) throw problems[0];
+  }
+
+  /** Whether all orders have run, and none has failed. */
+  get hasPassed(): boolean {
+    return this.#tree.isExhausted && this.outcomes.list().every(({ error }) => error === null);
+  }
+
+  /** Takes a run with other random numbers. It is an outcome only if it has failed, because its other orders are not tried. */
+  addIfFailing(scheduled: ScheduledRun): void {
+    const run = classifyRun(scheduled, this.usualErrors);
+    if (run.failure !== null) this.#count(run, 1);
   }
 
   #mayStart(): boolean {

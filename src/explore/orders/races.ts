@@ -58,6 +58,12 @@ export function findReversals(steps: readonly Choice[], sleepers: readonly (read
     });
 }
 
+/** Returns the file operations of a run whose middle a racing step could see. */
+export function listUnsplitInRaces(steps: readonly Choice[]): readonly string[] {
+  if (steps.every(({ unsplit }) => unsplit === undefined)) return [];
+  return orderSteps(steps).races.flatMap(({ rival, later }) => [rival, later].flatMap((at) => steps[at]!.unsplit ?? []));
+}
+
 /** `earlierSteps`: for each step, those that happen before it. */
 function orderSteps(steps: readonly Choice[]): { readonly earlierSteps: readonly Positions[]; readonly races: readonly Race[] } {
   const earlierSteps: Positions[] = [];

@@ -31,6 +31,7 @@ interface RunFacts {
   readonly notUnderstood: string[];
   isInTool?: true;
   livelockAt?: string;
+  codePath?: number;
   isWarm?: true;
   waitsOnlyForExit?: true;
   obstacle?: Obstacle;
@@ -101,6 +102,7 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
     else if (line[0] === 'inTool') facts.isInTool = true;
     else if (line[0] === 'livelock') facts.livelockAt = line[1];
+    else if (line[0] === 'path') facts.codePath = line[1];
     else if (line[0] === 'warm') facts.isWarm = true;
     else if (line[0] === 'waitsOnlyForExit') facts.waitsOnlyForExit = true;
     else if (line[0] === 'obstacle') facts.obstacle = line[1];

@@ -63,6 +63,8 @@ export interface CommandRun extends ScheduledRun {
 
 /** A traced run is slower, and takes real time for its timers. */
 const tracingMs = 30_000;
+/** It lets an ordinary run end, also on a busy machine. */
+export const overtimeMs = 10_000;
 const maxTimerMs = 2 ** 31 - 1;
 const keptCharacters = 1 << 20;
 const trackingAccesses = { tracksAccesses: true, isDeep: true } as const;
@@ -70,6 +72,8 @@ const trackingAccesses = { tracksAccesses: true, isDeep: true } as const;
 export class ScheduledCommand {
   /** For each run; null for no limit. */
   limitMs: number | null = null;
+  /** When the time of the search ends, as by `performance.now`. A run may go on for {@link overtimeMs}, and is then stopped. */
+  searchEndMs: number = Number.POSITIVE_INFINITY;
   /** Of all runs that have ended. */
   readonly limits: SeenLimits;
   readonly servers: SeenServers;
@@ -261,11 +265,12 @@ export class ScheduledCommand {
       const runner = options.keepsRunner ? this.#runnerIn(slot) : { run: runLimited };
       const startsTracer = isChosen && trace === undefined && !isResumed;
       const line = startsTracer ? this.#tracedLine(request, tracerFolder) : commandLine(request);
+      const { limitMs, isOfSearch } = this.#nextLimit(isChosen || trace !== undefined);
       const ended = await (trace === undefined
-        ? runner.run({ ...request, line, limitMs: this.limitMs && this.limitMs + (isChosen ? tracingMs : 0) })
-        : this.#record(request, trace, options.recording?.()));
+        ? runner.run({ ...request, line, limitMs })
+        : this.#record(request, trace, limitMs, options.recording?.()));
       const { isWarm, waitsOnlyForExit, obstacle, hasLeftSchedule, ...logged } = readLogs(slot.logs, this.#request.recordsNames);
-      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt } = logged;
+      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt, codePath } = logged;
       const usesRealServer = readOutsideServers(slot.logs).length > 0;
       hasFailedEarly = mode === 'schedule' && ended !== 0 && threads.length === 0;
       if (ended !== 0 && !this.#hasRun && mode !== 'duplicate') this.#slots.checkCopy(slot, output);
@@ -273,7 +278,8 @@ export class ScheduledCommand {
         ended: isEndless ? 'timeLimit' : ended,
         output: withOwnPaths(output),
         streams: { stdout: withOwnPaths(streams.stdout), stderr: withOwnPaths(streams.stderr) },
-        ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0], livelockAt }),
+        ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0], livelockAt, codePath }),
+        ...(ended === 'timeLimit' && isOfSearch && !isEndless && { isStopped: true }),
         ...(isInTool && { isInTool }),
         ...(isWarm && { isWarm }),
         ...(waitsOnlyForExit && { waitsOnlyForExit }),
@@ -292,6 +298,14 @@ export class ScheduledCommand {
       if (debuggedThread === null && !this.#runners.get(slot)?.isPaused) killLeftovers(slot.logs);
       await this.#review(slot.logs, mode, attempt, hasFailedEarly);
     }
+  }
+
+  /** `isOfSearch`: whether the end of the search comes before the run's own limit. */
+  #nextLimit(isTraced: boolean): { readonly limitMs: number | null; readonly isOfSearch: boolean } {
+    const ownMs = this.limitMs && this.limitMs + (isTraced ? tracingMs : 0);
+    const leftMs = Math.max(0, this.searchEndMs - performance.now()) + overtimeMs;
+    const isOfSearch = leftMs < (ownMs ?? maxTimerMs);
+    return { limitMs: isOfSearch ? leftMs : ownMs, isOfSearch };
   }
 
   async #review(logs: string, mode: SchedulerContract['mode'], attempt: Attempt, hasFailedEarly: boolean): Promise<void> {
@@ -346,10 +360,11 @@ export class ScheduledCommand {
   async #record(
     request: CommandRequest & Pick<RunRequest, 'onOutput'>,
     out: string,
+    limitMs: number | null,
     changes: Partial<RunRequest> = {},
   ): Promise<ScheduledRun['ended']> {
     const { signal, command, cwd } = this.#request;
-    const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
+    const lifeline = withTimeLimit(lifelineOf(signal), limitMs ?? maxTimerMs);
     // The schedule is that of a run in which Node.js alone has loaded the files.
     const recording = { level: 'full', replacesTool: false, original: { command, cwd } } as const;
     const onStart: RunRequest['onStart'] = (paths) => {

@@ -77,6 +77,8 @@ export interface Choice {
   readonly chosen: ChoiceName;
   /** The number of owners that the run has met before. */
   readonly owners: number;
+  /** Such as `cp (backup.js:12)`, if the step is a file operation whose middle other code can see, although it runs as a whole here. */
+  readonly unsplit?: string;
   /** Absent if the process has ended during the step. */
   readonly footprint?: Footprint;
 }

@@ -121,6 +121,7 @@ export type LogLine =
   | readonly ['choice', choice: Choice]
   | readonly ['footprint', footprint: Footprint]
   | readonly ['notUnderstood', line: string]
+  | readonly ['path', hash: number]
   | readonly ['livelock', lines: string]
   | readonly ['warm']
   /** The calls that were waiting at `process.exit` were all waiting for the code that has called it. */

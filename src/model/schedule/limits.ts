@@ -16,8 +16,13 @@ import { maxCountedPasses } from './choices.ts';
  * - `uncheckedWait`: these calls were left waiting, and no trace has shown whether that is a deadlock.
  * - `youngCycle`: calls waited for each other at this line when their thread was ended, but too briefly for the rule `deadlock`.
  * - `unknownHolder`: a call at this line waited for a lock when its run ended, and the trace does not show who held that lock.
+ * - `neverSettled`: a call at this line never settled, and the run without delays or faults has not shown that it should.
+ * - `stoppedRun`: a run had not ended this long after the time of `--for`, and was stopped.
  * - `sharedMemory`: this line has created a `SharedArrayBuffer` in a program with workers.
  * - `unordered`: with `--all`, the program has used this, whose callbacks can't be run in every order.
+ * - `unknownFunction`: with `--all`, the program has called this function of Node.js, which is neither modelled nor known to be harmless.
+ * - `unsplitFile`: with `--all`, another step races with this file operation, which does not take effect at one moment.
+ * - `varyingSleep`: with `--all`, this line has slept for a random or measured time before the timeout of a test.
  * - `overlappingFiles`: with `--all`, this line has used files synchronously during a file operation, and one of the two is a change.
  * - `sharedBuffer`: with `--all`, the thread pool has got a buffer that the program has too, at or after this line.
  * - `unreferenced`: with `--all`, a callback of this API was pending that does not keep the process running.
@@ -39,9 +44,14 @@ export type LimitKind =
   | 'uncheckedWait'
   | 'youngCycle'
   | 'unknownHolder'
+  | 'neverSettled'
+  | 'stoppedRun'
   | 'manyReadings'
   | 'sharedMemory'
   | 'unordered'
+  | 'unknownFunction'
+  | 'unsplitFile'
+  | 'varyingSleep'
   | 'overlappingFiles'
   | 'sharedBuffer'
   | 'unreferenced'
@@ -139,6 +149,25 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   unknownHolder: (names) =>
     translatableText(
       'Not checked for a deadlock: a run ended while calls waited for a lock whose holder is unknown: {0}. To check them, acquire and release the lock in one function.',
+      names,
+    ),
+  neverSettled: (names) =>
+    translatableText(
+      'Not checked: these calls never settled, but they may do the same in an ordinary run: {0}. Run "check" on a trace of the program to see why.',
+      names,
+    ),
+  stoppedRun: (names) =>
+    translatableText('Not checked: a run was stopped because it had not ended {0} after the time of the search. It may never end.', names),
+  unknownFunction: (names) =>
+    translatableText('The program calls functions of Node.js whose results or callbacks the search can’t control: {0}.', names),
+  unsplitFile: (names) =>
+    translatableText(
+      'Other code can use the files while these operations are half done, but the search tried each only as a whole: {0}.',
+      names,
+    ),
+  varyingSleep: (names) =>
+    translatableText(
+      'A test with a timeout sleeps for a time that depends on chance or on a clock, so it is unknown how long its sleeps can take: {0}.',
       names,
     ),
   sharedMemory: (names) =>

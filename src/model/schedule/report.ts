@@ -116,8 +116,11 @@ export interface LeftWaiting {
   readonly places: readonly string[];
 }
 
-/** `waiting`: it has ended while calls still waited, but not for each other. `livelock`: only with `--all`, a loop would poll forever. */
-export type Ending = 'passed' | 'failed' | 'deadlock' | 'livelock' | 'waiting' | 'timeout';
+/**
+ * `stuck`: calls that the program needed never settled, which fails. `waiting`: it has passed, although calls still waited that may be
+ * idle. `livelock`: only with `--all`, a loop would poll forever.
+ */
+export type Ending = 'passed' | 'failed' | 'deadlock' | 'stuck' | 'livelock' | 'waiting' | 'timeout';
 
 /** What some runs have printed, and how they have ended. */
 export interface Outcome {

@@ -149,8 +149,8 @@ export interface Touch {
 /** Such as `2 at bank.js:12`: so many promises that an `await` or a `then` has made at that line are pending. */
 export type WaitingLines = readonly string[];
 
-/** A finding of the rule `deadlock`. */
-export interface Deadlock {
+/** A finding of the rule `deadlock` or `never-settled`. */
+export interface StuckFinding {
   readonly message: string;
   /** Such as `bank.js:12`. */
   readonly place: string | null;
@@ -173,13 +173,19 @@ export interface ScheduledRun {
   /** Only of a replay: set if a thread has stopped following its schedule. */
   readonly hasLeftSchedule?: true;
   /** Set if a trace of the run has one. */
-  readonly deadlock?: Deadlock | undefined;
-  /** Set if it has ended while calls of the user were waiting, but not in a deadlock. */
+  readonly deadlock?: StuckFinding | undefined;
+  /** Set if the run fails only because of this warning about its trace. */
+  readonly neverSettled?: StuckFinding | undefined;
+  /** Set if it has ended while calls of the user were waiting, which may be idle. */
   readonly isLeftWaiting?: boolean;
   /** Only with `Plan.choices`: the line of a loop that polls for something that nothing can change any more. The run was ended there. */
   readonly livelockAt?: string | undefined;
   /** Only with `Plan.choices`. */
   readonly choices?: readonly Choice[];
+  /** Only with `Plan.choices`: a hash of the parts of the code that the run has reached. */
+  readonly codePath?: number | undefined;
+  /** Set if the run was ended because the time of its search was over, so that it shows nothing. */
+  readonly isStopped?: true;
   /** Such as `bank.js:12`: from the step that has run this line, the footprints of the choices are unknown. */
   readonly notUnderstoodAt?: string | undefined;
   /** By `<thread> <step id>`. They are never saved. */

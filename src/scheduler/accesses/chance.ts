@@ -11,6 +11,7 @@ const origin = 'Math.random';
 
 export class Chance {
   readonly #onDependence: () => void;
+  readonly #onSleep: () => void;
   readonly #ofMath: ReadonlySet<unknown> = new Set(Reflect.ownKeys(Math).map((key) => Reflect.get(Math, key)));
   readonly #random: unknown = Math.random;
   readonly #durations = listDurations();
@@ -20,7 +21,9 @@ export class Chance {
   #hasDrawn = false;
   #hasGap = false;
 
-  constructor(onDependence: () => void) {
+  /** @param onSleep - is called when a random number becomes the duration of a timer */
+  constructor(onDependence: () => void, onSleep: () => void) {
+    this.#onSleep = onSleep;
     this.#onDependence = onDependence;
   }
 
@@ -67,7 +70,9 @@ export class Chance {
 
   #passToCall(call: Call, position: number): boolean {
     if (this.#ofMath.has(call.callee)) return this.#derived.passToSpot(call.caller, call.facts.result, origin);
-    if (!call.isProbed) return this.#durations.get(call.callee) === position;
-    return this.#derived.passToParameter(call, position, origin);
+    if (call.isProbed) return this.#derived.passToParameter(call, position, origin);
+    const isDuration = this.#durations.get(call.callee) === position;
+    if (isDuration) this.#onSleep();
+    return isDuration;
   }
 }

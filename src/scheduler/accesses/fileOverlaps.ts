@@ -7,7 +7,7 @@
 // shows when it takes place.
 
 import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
-import type { Operation, Operations } from '../operations.ts';
+import type { FileCall, Operation, Operations } from '../operations.ts';
 import { type FileAccesses, type FileName, mayBeRelated } from './fileAccesses.ts';
 
 export class FileOverlaps {
@@ -30,7 +30,8 @@ export class FileOverlaps {
   startStep(operation: Operation, kind: StepKind): void {
     this.isPoolActing = isFileEffect(kind);
     this.#lineOfRunning = this.#readMeanwhile.get(operation);
-    this.#readMeanwhile.delete(operation);
+    // A later step of the operation may still change a file.
+    if (!this.isPoolActing) this.#readMeanwhile.delete(operation);
   }
 
   noteCall(line: string, file: FileName): void {
@@ -44,11 +45,15 @@ export class FileOverlaps {
 
   /** After an exit, the pending operations never show whether they change their files, so each counts as an overlap. */
   noteExit(): void {
-    for (const line of this.#readMeanwhile.values()) this.#onOverlap(line);
+    for (const [{ held }, line] of this.#readMeanwhile) if (held[0] !== undefined && isFileEffect(held[0].kind)) this.#onOverlap(line);
   }
 
   #listUnderWay(file: FileName): readonly Operation[] {
     const effects = this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
-    return effects.filter(({ fileCall }) => mayBeRelated(file, fileCall && this.#files.nameOf(fileCall.name, fileCall.file)));
+    return effects.filter(({ fileCall }) => mayBeRelated(file, this.#nameOf(fileCall)));
+  }
+
+  #nameOf(call: FileCall | undefined): FileName {
+    return call === undefined || call.usesOtherFiles ? undefined : this.#files.nameOf(call.name, call.file);
   }
 }

@@ -24,6 +24,7 @@ export class Times {
   readonly printed: PrintedTimes = new PrintedTimes();
   readonly ofFiles: FileTimeReads = new FileTimeReads();
   readonly #onDependence: (origin: string) => void;
+  readonly #onSleep: () => void;
   readonly #builtIns: TimeBuiltIns;
   readonly #durations = listDurations();
   readonly #derived = new DerivedValues();
@@ -35,8 +36,12 @@ export class Times {
   readonly #readingCalls = new WeakSet<Call>();
   #hasGap = false;
 
-  /** @param onDependence - gets the origin of a time that may decide something */
-  constructor(heap: Heap, platform: Platform, builtIns: TimeBuiltIns, onDependence: (origin: string) => void) {
+  /**
+   * @param onDependence - gets the origin of a time that may decide something
+   * @param onSleep - is called when a time becomes the duration of a timer
+   */
+  constructor(heap: Heap, platform: Platform, builtIns: TimeBuiltIns, onDependence: (origin: string) => void, onSleep: () => void) {
+    this.#onSleep = onSleep;
     this.#onDependence = onDependence;
     this.#builtIns = builtIns;
     this.#fields = new TimeFields(heap, platform, builtIns, onDependence);
@@ -115,7 +120,10 @@ export class Times {
 
   #passToCall(call: Call, position: number, time: unknown, origin: string): boolean {
     if (call.isProbed) return this.#derived.passToParameter(call, position, origin);
-    if (this.#durations.get(call.callee) === position) return true;
+    if (this.#durations.get(call.callee) === position) {
+      this.#onSleep();
+      return true;
+    }
     if (!this.#builtIns.printers.has(call.callee)) return this.#passToConversion(call, time, origin);
     this.printed.notePrinted(call, [time]);
     return !isOutputCaptured();

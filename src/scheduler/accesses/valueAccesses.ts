@@ -11,6 +11,7 @@ import type { ConsumedSpot, Consumer, ProbedFunction, ValueListener } from '../.
 import { globalScope } from '../../model/facts/spots.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import type { Chance } from './chance.ts';
+import { CodePath } from './codePath.ts';
 import type { Footprints } from './footprints.ts';
 import { type Call, Frame, type Scope } from './frames.ts';
 import type { Heap } from './heap.ts';
@@ -31,6 +32,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   trace: StepTrace = new StepTrace();
   /** How many statements have started in this run. */
   statements = 0;
+  readonly path: CodePath = new CodePath();
   readonly #footprints: Footprints;
   readonly #heap: Heap;
   readonly #chance: Chance;
@@ -148,6 +150,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     // What runs before the first choice is the same in all orders.
     if (frame === undefined || (gapLine !== undefined && step > 0)) this.#noteGap(file, gapLine ?? spots[index]!.line);
     this.#last = { file, line: spots[index]!.line };
+    this.path.add(file, spots[index]!);
     // A random number or a time can differ between runs even before the first choice.
     if (hasUnseenReads) this.#noteUnseenReads();
     if (frame === undefined || frame.step === step) return frame;

@@ -33,6 +33,7 @@ import type { ThreadLog } from '../threadLog.ts';
 import { Chance } from './chance.ts';
 import { FileAccesses } from './fileAccesses.ts';
 import { FileOverlaps } from './fileOverlaps.ts';
+import { takesEffectAtOnce } from './fileSteps.ts';
 import { followCallbacks, type RunParts } from './followCallbacks.ts';
 import { Footprints } from './footprints.ts';
 import { Heap } from './heap.ts';
@@ -73,6 +74,7 @@ export class Accesses {
   #run: Run;
   #runCount = 1;
   #statementsAtExit: number | undefined;
+  #varyingSleep: string | undefined;
 
   /** Create it before file operations are held, so that it sees them when they take place, but after the other observers of files. */
   constructor(internals: Internals, parts: AccessParts) {
@@ -131,6 +133,7 @@ export class Accesses {
   restart(): void {
     this.#runCount++;
     this.#statementsAtExit = undefined;
+    this.#varyingSleep = undefined;
     this.#run = this.#createRun();
   }
 
@@ -142,6 +145,18 @@ export class Accesses {
   /** Call this with the times in each result of `stat`. */
   noteFileTimes(timesMs: readonly number[]): void {
     if (this.hasCodeRun) this.#run.times.ofFiles.noteTimes(timesMs);
+  }
+
+  /** Returns the line of a sleep since the last call whose duration has come from a random number or a clock. */
+  takeVaryingSleep(): string | undefined {
+    const line = this.#varyingSleep;
+    this.#varyingSleep = undefined;
+    return line;
+  }
+
+  /** Whether the next step of this file operation takes effect at one moment. */
+  isAtomic({ fileCall }: Operation): boolean {
+    return fileCall !== undefined && takesEffectAtOnce(fileCall, this.#parts.lookup);
   }
 
   noteDraw(): void {
@@ -200,8 +215,11 @@ export class Accesses {
       times.noteNotUnderstood();
     });
     const heap = new Heap(footprints, this.#platform);
-    const chance = new Chance(() => logLimit('chance', this.line));
-    const times: Times = new Times(heap, this.#platform, this.#timeBuiltIns, (origin) => logLimit('clock', origin));
+    const onSleep = (): void => {
+      this.#varyingSleep = this.line;
+    };
+    const chance = new Chance(() => logLimit('chance', this.line), onSleep);
+    const times: Times = new Times(heap, this.#platform, this.#timeBuiltIns, (origin) => logLimit('clock', origin), onSleep);
     return {
       footprints,
       heap,

@@ -11,6 +11,7 @@ export interface Inode {
   readonly type: 'file' | 'folder' | 'other';
   /** Whether it is a file with several hard links. */
   readonly hasOtherNames: boolean;
+  readonly sizeBytes: number;
 }
 
 export interface OpenFile {
@@ -21,7 +22,7 @@ export interface OpenFile {
 }
 
 /** Positions in the array that the native `stat` returns. */
-const fields = { device: 0, mode: 1, links: 2, inode: 7 } as const;
+const fields = { device: 0, mode: 1, links: 2, inode: 7, size: 8 } as const;
 /** Linux gives up after as many. */
 const maxLinks = 40;
 
@@ -45,6 +46,7 @@ export class FileLookup {
       id: `${stats[fields.device]}:${stats[fields.inode]}`,
       type: type === constants.S_IFREG ? 'file' : type === constants.S_IFDIR ? 'folder' : 'other',
       hasOtherNames: type === constants.S_IFREG && stats[fields.links]! > 1n,
+      sizeBytes: Number(stats[fields.size]),
     };
   }
 

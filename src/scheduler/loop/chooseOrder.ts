@@ -8,6 +8,7 @@
 
 import { type ChoiceName, type ChoicePlan, type Footprint, maxChoices } from '../../model/schedule/choices.ts';
 import { canBeChosen, isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Accesses } from '../accesses/watchAccesses.ts';
 import type { LogLimit } from '../limitLog.ts';
 import { nextStepId, type Operation } from '../operations.ts';
@@ -15,6 +16,7 @@ import type { ThreadLog } from '../threadLog.ts';
 import { type Decision, idle, type Order } from './decision.ts';
 import type { LoopParts } from './phases.ts';
 import { PollingLoops } from './pollingLoops.ts';
+import { isDeadline, TestDeadlines } from './testDeadlines.ts';
 
 interface Candidate {
   readonly name: ChoiceName;
@@ -48,9 +50,12 @@ export class ChosenOrder implements Order {
   /** By name: the number of the choice at which it was first pending. */
   readonly #pendingSince = new Map<ChoiceName, number>();
   #count = 0;
+  #backgroundTimers = 0;
   /** Set while only loops that poll are left: their lines, and the further steps that they have had. */
   #livelock: { readonly lines: string; steps: number } | undefined;
   readonly #loops: PollingLoops;
+  readonly #deadlines: TestDeadlines;
+  #loggedPath: number | undefined;
   /** `isOrdered`: whether immediates were queued before it. `others`: the keys of all callbacks that were pending then. */
   #running: { readonly chosen: Candidate; readonly isOrdered: boolean; readonly others: ReadonlySet<string> } | undefined;
   /** If the running step has started the continuation of a join: the number of operations by then, and the callbacks that were pending. */
@@ -62,6 +67,7 @@ export class ChosenOrder implements Order {
     this.#parts = parts;
     this.#plan = plan;
     this.#loops = new PollingLoops(parts.accesses.run.footprints);
+    this.#deadlines = new TestDeadlines(parts, (line) => parts.logLimit('varyingSleep', line));
     parts.accesses.run.joins.onContinuation = () => {
       const others = this.#listCandidates().filter(({ operation }) => !operation.site.isBackground);
       this.#beforeContinuation = { operations: parts.operations.count, keys: others.map(({ key }) => key) };
@@ -80,10 +86,13 @@ export class ChosenOrder implements Order {
 
     const own = all.filter(({ operation }) => !operation.site.isBackground);
     this.#endStep(own);
-    for (const { operation, keepsRunning } of own) if (!keepsRunning) this.#parts.logLimit('unreferenced', operation.site.api);
-    const isOver = !own.some(({ keepsRunning }) => keepsRunning);
-    const awake = isOver ? [] : this.#withoutPolling(own);
-    if (awake.length === 0 && !isOver) return this.#confirmLivelock(own);
+    this.#logPath();
+    for (const each of own) if (!each.keepsRunning && !isDeadline(each)) this.#parts.logLimit('unreferenced', each.operation.site.api);
+    const isOver = !all.some(({ keepsRunning }) => keepsRunning);
+    if (!isOver && own.length === 0) return this.#runBackgroundTimer(all);
+    const admitted = this.#deadlines.admit(own, this.#parts.accesses.takeVaryingSleep());
+    const awake = isOver ? [] : this.#withoutPolling(admitted);
+    if (awake.length === 0 && !isOver) return this.#confirmLivelock(admitted);
     if (this.#livelock !== undefined) this.#parts.logLimit('endingLoop', this.#livelock.lines);
     this.#livelock = undefined;
     if (isOver) return idle;
@@ -100,7 +109,22 @@ export class ChosenOrder implements Order {
     this.#running = { chosen, isOrdered, others: new Set(own.map(({ key }) => key)) };
     this.#beforeContinuation = undefined;
     this.#parts.accesses.startStep(chosen.operation, chosen.kind);
-    return this.#run(chosen);
+    const decision = this.#run(chosen);
+    this.#deadlines.startStep(chosen);
+    return decision;
+  }
+
+  #logPath(): void {
+    const { hash } = this.#parts.accesses.run.values.path;
+    if (hash !== this.#loggedPath) this.#parts.log.write(['path', hash]);
+    this.#loggedPath = hash;
+  }
+
+  /** Only timers of Node.js itself keep the thread running, as while `node:test` waits for a test. There is nothing to choose. */
+  #runBackgroundTimer(timers: readonly Candidate[]): Decision {
+    if (++this.#backgroundTimers > maxChoices) return this.#endEndlessRun();
+    const dueMsOf = ({ operation }: Candidate): number => this.#parts.timers.dueMsOf(nextStepId(operation))!;
+    return this.#run(timers.reduce((best, each) => (dueMsOf(each) < dueMsOf(best) ? each : best)));
   }
 
   #withoutPolling(own: readonly Candidate[]): readonly Candidate[] {
@@ -138,7 +162,7 @@ export class ChosenOrder implements Order {
     ];
   }
 
-  /** The work of Node.js itself, such as loading a module, is no choice. Its timers never fire. */
+  /** The work of Node.js itself, such as loading a module, is no choice. Its timers wait until nothing else is left. */
   #runBackground(all: readonly Candidate[]): Decision | undefined {
     const { onUnordered, afterwards } = this.#parts;
     const unordered = all.find(({ operation, kind }) => !operation.site.isBackground && !canBeChosen(kind));
@@ -202,7 +226,10 @@ export class ChosenOrder implements Order {
     const chosen = planned ?? allowed.find(({ kind }) => isFileEffect(kind)) ?? allowed[0] ?? sorted[0]!;
     this.#count++;
     const pending = sorted.map(({ name }) => name);
-    this.#parts.log.write(['choice', { pending, chosen: chosen.name, owners: this.#parts.accesses.run.footprints.owners }]);
+    const { accesses, log } = this.#parts;
+    const hasParts = isFileEffect(chosen.kind) && !accesses.isAtomic(chosen.operation);
+    const choice = { pending, chosen: chosen.name, owners: accesses.run.footprints.owners };
+    log.write(['choice', hasParts ? { ...choice, unsplit: describeCall(chosen.operation) } : choice]);
     return chosen;
   }
 
@@ -213,6 +240,12 @@ export class ChosenOrder implements Order {
     if (kind === 'timer') return { kind: 'run', run: () => timers.fire(step) };
     return { kind: 'run', run: kind === 'immediate' ? timers.runImmediates : () => steps.deliver(operation) };
   }
+}
+
+/** Such as `cp (backup.js:12)`. */
+function describeCall({ site }: Operation): string {
+  const location = site.userCode ?? site.call;
+  return location === null ? site.api : `${site.api} (${shortLocation(location)})`;
 }
 
 function candidateOf(operation: Operation, kind: StepKind, keepsRunning: boolean, count = 1): Candidate {

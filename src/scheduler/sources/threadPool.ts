@@ -9,7 +9,8 @@ import { intercept } from '../../tracer/base/patch.ts';
 import { findOwner } from '../findOwner.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LoopParts } from '../loop/phases.ts';
-import type { Operation } from '../operations.ts';
+import type { FileCall, Operation } from '../operations.ts';
+import { type CopyCall, startCopy } from './fileCopies.ts';
 import type { Resource, Resources } from './resources.ts';
 import type { WholeFileJob, WholeFiles } from './wholeFiles.ts';
 
@@ -20,12 +21,17 @@ const { then } = Promise.prototype;
 const changesFile = /^(write|f(data)?sync|rename|ftruncate|copyFile|open)/i;
 const takesDescriptor = /^(close|read(Buffers)?|write(Buffers?|String)|f[a-z]+)$/;
 
+/** Makes a native call that completes the program's call: with its request, or by returning a promise for its result. */
+type Complete = (start: () => unknown) => void;
+
 export class ThreadPool {
   readonly #internals: Internals;
   readonly #parts: LoopParts;
   readonly #resources: Resources;
   readonly #wholeFiles: WholeFiles | undefined;
   readonly #wrapped = new WeakSet<object>();
+  /** The native `close`, whose calls are not held. */
+  readonly #close: (descriptor: number, request: unknown) => unknown;
 
   /** @param wholeFiles - only for `explore --all` and its replays */
   constructor(internals: Internals, parts: LoopParts, resources: Resources, wholeFiles?: WholeFiles) {
@@ -33,6 +39,7 @@ export class ThreadPool {
     this.#internals = internals;
     this.#parts = parts;
     this.#resources = resources;
+    this.#close = (internals.binding('fs').close as (descriptor: number, request: unknown) => unknown).bind(internals.binding('fs'));
   }
 
   install(): void {
@@ -50,13 +57,14 @@ export class ThreadPool {
           const start = (): unknown => Reflect.apply(call, self, args);
           // Native code checks descriptors, and its error must reach the caller.
           if (needsDescriptor && !isDescriptor(args[0])) return start();
-          return args.includes(files.kUsePromises)
-            ? this.#promiseEffect(effect, start, args[0])
-            : this.#callWithRequest(effect, args, start);
+          const fileCall = { name: effect, file: args[0], args };
+          return args.includes(files.kUsePromises) ? this.#promiseEffect(fileCall, start) : this.#callWithRequest(fileCall, start);
         });
       }
     }
-    intercept(prototypeOf(files.FileHandle), 'close', (close, handle) => this.#promiseEffect('close', () => close.call(handle)));
+    intercept(prototypeOf(files.FileHandle), 'close', (close, handle) =>
+      this.#promiseEffect({ name: 'close', file: undefined }, () => close.call(handle)),
+    );
     for (const name of ['getaddrinfo', 'getnameinfo']) {
       intercept(names, name, (lookup, self, args) => this.#startWork(args[0] as object, Reflect.apply(lookup, self, args)));
     }
@@ -69,32 +77,54 @@ export class ThreadPool {
   }
 
   /** A call with a callback has a request among its arguments. Any other call is synchronous. */
-  #callWithRequest(name: string, args: readonly unknown[], start: () => unknown): unknown {
-    const requests = args.map((value) => (typeof value === 'object' && value !== null ? this.#resources.get(value) : undefined));
+  #callWithRequest(call: FileCall, start: () => unknown): unknown {
+    const requests = call.args!.map((value) => (typeof value === 'object' && value !== null ? this.#resources.get(value) : undefined));
     const request = requests.find((known) => known !== undefined);
-    return request === undefined ? start() : this.#holdEffect(request.operation, name, start, args[0]);
+    return request === undefined ? start() : this.#holdCall(request.operation, call, start, (native) => native());
   }
 
-  #holdEffect(operation: Operation, name: string, start: () => unknown, file?: unknown): undefined {
-    if (typeof file === 'string' || ArrayBuffer.isView(file)) operation.path = String(file);
-    operation.fileCall = { name, file };
-    const { context } = this.#internals;
+  #holdCall(operation: Operation, call: FileCall, start: () => unknown, complete: Complete): undefined {
+    const [from, to, mode, request] = call.args ?? [];
+    const runNatively = (): void => complete(start);
+    if (call.name !== 'copyFile' || !this.#wholeFiles?.splitsCopy(operation, mode)) return this.#holdEffect(operation, call, runNatively);
+
     const { operations } = this.#parts;
+    const copy: CopyCall = {
+      from: from as string,
+      to: to as string,
+      mode: Number(mode ?? 0),
+      runNatively,
+      // Both native functions have an empty result.
+      finish: (descriptor) => complete(() => this.#close(descriptor, request)),
+      hold: (kind, run, discard) => operations.hold(operation, { kind, call: 'copyFile', isChange: true, run: inPool(run), discard }),
+    };
+    const inPool = this.#enterPoolLater(operation);
+    return this.#holdEffect(operation, { name: 'open', file: from, usesOtherFiles: true }, () => startCopy(operation, copy));
+  }
+
+  #holdEffect(operation: Operation, call: FileCall, start: () => unknown): undefined {
+    const { name, file } = call;
+    if (typeof file === 'string' || ArrayBuffer.isView(file)) operation.path = String(file);
+    operation.fileCall = call;
+    const run = this.#enterPoolLater(operation)(start);
+    this.#parts.operations.hold(operation, { kind: kindOfEffect(name), call: name, isChange: changesFile.test(name), run });
+  }
+
+  /** Returns a function that wraps a step of the operation, so that it runs in the current async context and is then waited for. */
+  #enterPoolLater(operation: Operation): (step: () => unknown) => () => void {
+    const { context } = this.#internals;
     const saved = context.current();
-    const run = (): void => {
+    return (step) => () => {
       const outer = context.exchange(saved);
-      operations.inPool.add(operation);
-      start();
+      this.#parts.operations.inPool.add(operation);
+      step();
       context.exchange(outer);
     };
-    operations.hold(operation, { kind: kindOfEffect(name), call: name, isChange: changesFile.test(name), run });
   }
 
-  #promiseEffect(name: string, start: () => unknown, file?: unknown): Promise<unknown> {
-    const operation = this.#parts.steps.startOperation(name);
-    return this.#promiseLater(operation, 'FSREQPROMISE', (settleLater) =>
-      this.#holdEffect(operation, name, () => settleLater(start), file),
-    );
+  #promiseEffect(call: FileCall, start: () => unknown): Promise<unknown> {
+    const operation = this.#parts.steps.startOperation(call.name);
+    return this.#promiseLater(operation, 'FSREQPROMISE', (settleLater) => this.#holdCall(operation, call, start, settleLater));
   }
 
   #holdResult(operation: Operation, type: string, result: unknown): Promise<unknown> {
@@ -106,7 +136,7 @@ export class ThreadPool {
    * Native code settles its promises itself, so the program gets another one. `begin` receives a function that holds the result of the
    * native promise. As in Node.js, it is delivered within an async resource, which a timeline shows as the cause.
    */
-  #promiseLater(operation: Operation, type: string, begin: (settleLater: (start: () => unknown) => void) => void): Promise<unknown> {
+  #promiseLater(operation: Operation, type: string, begin: (settleLater: Complete) => void): Promise<unknown> {
     const scope = new AsyncResource(type, { requireManualDestroy: true });
     const hold = (settle: (result: unknown) => void) => (result: unknown) => {
       const run = (): void => {
@@ -148,8 +178,8 @@ export class ThreadPool {
       if (known?.type !== 'FSREQCALLBACK') return this.#startWork(job, start());
       const path = findFileOfJob(job)?.path;
       const open = this.#wholeFiles?.split(known.operation, job as WholeFileJob, start);
-      if (open !== undefined) return this.#holdEffect(known.operation, 'open', open, path);
-      return this.#holdEffect(known.operation, job.constructor.name, start, path);
+      if (open !== undefined) return this.#holdEffect(known.operation, { name: 'open', file: path }, open);
+      return this.#holdEffect(known.operation, { name: job.constructor.name, file: path }, start);
     });
   }
 }

@@ -13,6 +13,7 @@ import type { ThreadSchedule } from '../../model/schedule/schedule.ts';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import { findFileOfJob, type JobFile } from '../../tracer/base/fileJobs.ts';
 import { nextStepId, type Operation, type Operations } from '../operations.ts';
+import { canSplitCopy, openRegularFile } from './fileCopies.ts';
 
 export interface WholeFileJob {
   ondone(...results: unknown[]): void;
@@ -23,11 +24,12 @@ interface Transfer {
   readonly kind: StepKind;
   /** The native function that it calls. */
   readonly call: string;
+  readonly writtenBytes?: number;
   run(descriptor: number): readonly unknown[];
 }
 
 // Captured at startup, because the program may replace them.
-const { statSync, openSync, fstatSync, readSync, writeSync, closeSync } = fs;
+const { fstatSync, readSync, writeSync, closeSync } = fs;
 /** Node.js reads a larger file in several operations anyway. */
 const maxReadBytes = 512 * 1024;
 
@@ -41,12 +43,21 @@ export class WholeFiles {
     this.#recordedOpens = recorded && new Set(recorded.steps.filter(({ kind }) => kind === 'open').map(({ id }) => id));
   }
 
+  /** Whether this `copyFile` runs in the steps of fileCopies.ts. */
+  splitsCopy(operation: Operation, mode: unknown): boolean {
+    return canSplitCopy(mode) && this.#wasSplit(operation);
+  }
+
+  #wasSplit(operation: Operation): boolean {
+    return this.#recordedOpens?.has(nextStepId(operation)) ?? true;
+  }
+
   /** Returns the first step of a job, or undefined if the job is not split. `runNatively` runs the whole job. */
   split(operation: Operation, job: WholeFileJob, runNatively: () => unknown): (() => unknown) | undefined {
     const file = findFileOfJob(job);
     const isWrite = job.constructor.name === 'WriteFileJob';
     const usesOneFile = isWrite || job.constructor.name === 'ReadFileJob';
-    if (file === undefined || !usesOneFile || this.#recordedOpens?.has(nextStepId(operation)) === false) return undefined;
+    if (file === undefined || !usesOneFile || !this.#wasSplit(operation)) return undefined;
 
     const scope = new AsyncResource('FSREQPROMISE', { requireManualDestroy: true });
     const complete = (results: readonly unknown[]): void => {
@@ -54,7 +65,7 @@ export class WholeFiles {
       scope.emitDestroy();
     };
     return () => {
-      const descriptor = attempt(() => openRegularFile(file));
+      const descriptor = attempt(() => openRegularFile(file.path as string, file.flags, file.mode));
       // After an error, the job fails in the same way.
       if (descriptor === undefined) return runNatively();
       const transfer = isWrite ? planWrite(file) : planRead(descriptor);
@@ -65,20 +76,14 @@ export class WholeFiles {
   }
 
   #holdTransfer(operation: Operation, descriptor: number, transfer: Transfer, complete: (results: readonly unknown[]) => void): void {
-    const { kind, call } = transfer;
+    const { kind, call, writtenBytes } = transfer;
     const run = (): void => {
       const results = runAndClose(transfer, descriptor);
       this.#operations.hold(operation, { kind: 'completion', run: () => complete(results) });
     };
-    operation.fileCall = { name: call, file: descriptor };
+    operation.fileCall = { name: call, file: descriptor, writtenBytes };
     this.#operations.hold(operation, { kind, call, isChange: kind === 'write', run, discard: () => closeSync(descriptor) });
   }
-}
-
-/** Undefined for anything else, such as a named pipe, whose opening would block this thread. */
-function openRegularFile({ path, flags, mode }: JobFile): number | undefined {
-  const isRegular = statSync(path as string, { throwIfNoEntry: false })?.isFile() ?? true;
-  return isRegular ? openSync(path as string, flags, mode) : undefined;
 }
 
 function planWrite({ data, encoding }: JobFile): Transfer {
@@ -87,7 +92,7 @@ function planWrite({ data, encoding }: JobFile): Transfer {
     for (let written = 0; written < bytes.byteLength;) written += writeSync(descriptor, bytes, written);
     return [null];
   };
-  return { kind: 'write', call: 'writeBuffer', run };
+  return { kind: 'write', call: 'writeBuffer', writtenBytes: Buffer.byteLength(data!, encoding), run };
 }
 
 /** A text gets a buffer of its own, because `Buffer.from` would share one with the program. */

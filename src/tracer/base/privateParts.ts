@@ -109,6 +109,7 @@ export const schedulerModules = {
   'internal/child_process': 'kChannelHandle',
   'internal/dgram': 'kStateSymbol',
   'internal/errors': 'overrideStackTrace.set() prepareStackTraceCallback()',
+  'internal/fs/promises': 'FileHandle.prototype',
   'internal/histogram': 'RecordableHistogram.prototype.recordDelta()',
   'internal/http': 'utcDate() utcDateHeader?()',
   'internal/modules/esm/hooks': 'AsyncLoaderHookWorker.prototype.makeAsyncRequest()|HooksProxy.prototype.makeAsyncRequest()',
@@ -118,8 +119,9 @@ export const schedulerModules = {
   'internal/modules/typescript': 'stripTypeScriptModuleTypes()',
   'internal/options': 'getOptionValue()',
   'internal/process/task_queues': 'setupTaskQueue()',
+  'internal/test_runner/test': 'Test.prototype.getRunArgs()',
   'internal/timers': `timerListQueue.peek() immediateQueue.head immediateInfoFields.kCount immediateInfoFields.kRefCount
-    immediateInfoFields.kHasOutstanding insert() getTimerCallbacks()`,
+    immediateInfoFields.kHasOutstanding insert() getTimerCallbacks() Timeout.prototype`,
 } as const;
 
 /** The private members of public objects that the scheduler uses. It finds its loaders in the closure of `process._linkedBinding`. */

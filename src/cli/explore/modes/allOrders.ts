@@ -13,8 +13,8 @@ Tries every order of the timers and file callbacks of a small program with one
 thread, and lists everything that it can print. A sleep may take any time.
 
 Options (must come before the program)
-  --for 30s        Start no further run after this time. Default: 60s, or no
-                   limit with --runs
+  --for 30s        Start no further run after this time, and stop a run that
+                   goes on for 10s more. Default: 60s, or no limit with --runs
   --runs N         Try at most N orders
   --continue FILE  Continue the search that has saved its state in FILE
   --fail-on doubt  Also exit with code 1 if not all orders were tried

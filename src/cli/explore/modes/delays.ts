@@ -30,7 +30,8 @@ Other searches (add --help for their options)
 
 Options (must come before the program)
   --runs N       Try at most N schedules. Default: 100, or no limit with --for
-  --for 30s      Start no further run after this time
+  --for 30s      Start no further run after this time. The first run of a
+                 program is stopped if it goes on for 10s more
   --all-if-small Search as --all does if the first run shows a small program.
                  --runs then does not apply
   --seed S       Start with this seed, to try other schedules. Default: 0
@@ -65,8 +66,8 @@ Options (must come before the program)
   --node PATH    Use this Node.js, as for "run"
 
 Ctrl+C stops the search and prints what is known so far.
-Exits with code 1 if a run failed or deadlocked, 0 if none did, 2 if no test
-ran, and 130 if you cancel the search.
+Exits with code 1 if a run failed or left calls stuck, 0 if none did, 2 if no
+test ran or no run ended, and 130 if you cancel the search.
 `;
 
 export const delaysMode: Subcommand = {

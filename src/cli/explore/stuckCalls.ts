@@ -1,22 +1,25 @@
-// Decides whether a scheduled run has ended in a deadlock, by asking the rule `deadlock` about a traced replay.
+// Decides whether a scheduled run has left calls stuck, by asking the rules `deadlock` and `never-settled` about a traced replay.
 //
-// The scheduler only knows at which lines calls still wait. A run without such lines is not traced. Neither is one that leaves as many
-// calls at the same lines as an earlier run without a deadlock, so a consumer that always waits for more work costs one replay.
+// The scheduler only knows at which lines calls still wait. A run without such lines is traced only if it has left work undone. A run that
+// leaves as many calls at the same lines as an earlier one that has passed is not traced, so an idle consumer costs one replay.
 
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { findUnknownHolders } from '../../analysis/hangs/unknownHolders.ts';
 import { findAllAtEnd } from '../../analysis/left/findLeft.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
+import { findStuckCalls } from '../../analysis/rules/stuckCalls.ts';
 import { hasDiverged } from '../../explore/divergence.ts';
 import { orderOf } from '../../explore/run.ts';
 import { TimeLimit } from '../../explore/timeLimit.ts';
+import { listUndoneWork } from '../../explore/undoneWork.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { LeftWaiting } from '../../model/schedule/report.ts';
-import { type Deadlock, type Schedule, type ScheduledRun, userSteps } from '../../model/schedule/schedule.ts';
+import { type Schedule, type ScheduledRun, type StuckFinding, userSteps } from '../../model/schedule/schedule.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -24,61 +27,104 @@ import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { translateText } from '../../text/translate.ts';
 
 interface Verdict {
-  readonly deadlock: Deadlock | undefined;
+  readonly deadlock: StuckFinding | undefined;
+  /** The warnings of `never-settled`. It is undefined if no trace has shown the run. */
+  readonly warnings: readonly StuckFinding[] | undefined;
   /** Such as `bank.js:12`. */
   readonly waitingPlaces: readonly string[];
 }
 
-export class Deadlocks {
+const unknownVerdict: Verdict = { deadlock: undefined, warnings: undefined, waitingPlaces: [] };
+
+/** Whether a warning of `never-settled` fails its run. */
+type IsFailure = (warning: StuckFinding) => boolean;
+
+/** Beyond this, a program does something else in most orders, and each trace costs several runs. */
+const maxKindsOfUndoneWork = 8;
+
+export class StuckCalls {
   readonly #command: ScheduledCommand;
   readonly #timeLimit: TimeLimit;
-  /** By the waiting lines of runs without a deadlock: where the trace shows calls of the user waiting. */
-  readonly #harmless = new Map<string, readonly string[]>();
-  /** By the waiting lines and the order of a run. */
+  /** The verdicts on runs that have passed, by their waiting lines or another reason for the trace. */
+  readonly #harmless = new Map<string, Verdict>();
+  /** By that reason and the order of a run. */
   readonly #verdicts = new Map<string, Promise<Verdict>>();
+  readonly #undoneWork = new Set<string>();
 
   constructor(command: ScheduledCommand, timeLimit: TimeLimit = new TimeLimit()) {
     this.#command = command;
     this.#timeLimit = timeLimit;
   }
 
-  /** Adds the deadlock to a run that would otherwise pass. */
-  async judge(run: ScheduledRun): Promise<ScheduledRun> {
-    return run.ended === 0 ? this.explain(run) : run;
+  /** Adds the stuck calls to a run that would otherwise pass. A warning that `baseline` has too, at the same line, is only a doubt. */
+  async judgeAgainst(run: ScheduledRun, baseline: ScheduledRun): Promise<ScheduledRun> {
+    const reason = run.ended === 0 ? keyOf(run.waitingLines) || this.#describeUndoneWork(run, baseline) : '';
+    if (reason === '') return run;
+    const verdict = await this.#find(run, reason);
+    const usual = verdict.warnings?.length ? (await this.#find(baseline, keyOf(baseline.waitingLines))).warnings : [];
+    return this.#conclude(run, reason, verdict, ({ place }) => usual?.every((each) => each.place !== place) ?? false);
   }
 
-  /** Adds the deadlock also to a run that has failed anyway, unless that would take the whole time limit again. */
+  /** As {@link judgeAgainst}, for a run that has ended with 0. Without waiting lines, it is traced only if `suspicion` is not empty. */
+  async judge(run: ScheduledRun, isFailure: IsFailure, suspicion: string): Promise<ScheduledRun> {
+    const reason = keyOf(run.waitingLines) || suspicion;
+    return reason === '' ? run : this.#conclude(run, reason, await this.#find(run, reason), isFailure);
+  }
+
+  /** Adds the deadlock to a run that has failed anyway, unless that would take the whole time limit again. */
   async explain<Run extends ScheduledRun>(run: Run): Promise<Run> {
     const lines = keyOf(run.waitingLines);
     if (lines === '' || run.ended === 'timeLimit') return run;
-    if (this.#harmless.has(lines)) return { ...run, isLeftWaiting: this.#harmless.get(lines)!.length > 0 };
-
-    const found = await entryOf(this.#verdicts, `${lines} ${orderOf(run)}`, () => this.#findInReplay(run));
-    if (found.deadlock === undefined) this.#harmless.set(lines, found.waitingPlaces);
-    return { ...run, deadlock: found.deadlock, isLeftWaiting: found.waitingPlaces.length > 0 };
+    const { deadlock: found, waitingPlaces } = await this.#find(run, lines);
+    return { ...run, deadlock: found, isLeftWaiting: waitingPlaces.length > 0 };
   }
 
-  /** For a run that was traced to this file, which is deleted. */
+  /** For a run that was traced to this file, which is deleted. Each warning fails it. */
   judgeTraced(run: ScheduledRun, path: string): ScheduledRun {
     const trace = run.ended === 'timeLimit' ? undefined : loadTrace(path);
     removeOwn(path);
     if (trace === undefined && run.ended === 0) this.#command.limits.add([['uncheckedWait', 'an unknown line']]);
-    if (trace === undefined) return run;
-    const { deadlock: found, waitingPlaces } = this.#judgeTrace(trace, run);
-    return { ...run, deadlock: found, isLeftWaiting: waitingPlaces.length > 0 };
+    return trace === undefined ? run : withVerdict(run, this.#judgeTrace(trace, run), () => true);
+  }
+
+  async #find(run: ScheduledRun, reason: string): Promise<Verdict> {
+    if (run.ended === 'timeLimit') return unknownVerdict;
+    return this.#harmless.get(reason) ?? entryOf(this.#verdicts, `${reason} ${orderOf(run)}`, () => this.#findInReplay(run));
+  }
+
+  #conclude(run: ScheduledRun, reason: string, verdict: Verdict, isFailure: IsFailure): ScheduledRun {
+    const judged = withVerdict(run, verdict, isFailure);
+    if ((judged.deadlock ?? judged.neverSettled) !== undefined) return judged;
+    this.#harmless.set(reason, verdict);
+    this.#command.limits.add((verdict.warnings ?? []).map(({ place }) => ['neverSettled', place ?? 'an unknown line']));
+    return judged;
+  }
+
+  /** It is empty if that is no reason for a trace. A test fails if it misses a callback, and a real server gives each run other work. */
+  #describeUndoneWork(run: ScheduledRun, baseline: ScheduledRun): string {
+    if (run.isInTool || run.schedule.usesRealServer || baseline.ended !== 0) return '';
+    const undone = listUndoneWork(run, baseline).join('\n');
+    if (undone !== '' && this.#undoneWork.size < maxKindsOfUndoneWork) this.#undoneWork.add(undone);
+    return this.#undoneWork.has(undone) ? undone : '';
   }
 
   /** Takes the waiting lines of each run that has passed. Undefined if no trace of them has a call that waits. */
   describeLeftWaiting(passed: readonly ScheduledRun['waitingLines'][]): LeftWaiting | undefined {
-    const byRun = passed.map((lines) => this.#harmless.get(keyOf(lines)) ?? []).filter((places) => places.length > 0);
+    const byRun = passed.map((lines) => this.#listIdlePlaces(lines)).filter((places) => places.length > 0);
     return byRun.length === 0 ? undefined : { runs: byRun.length, places: [...new Set(byRun.flat())] };
+  }
+
+  /** A doubt names the places that have a warning. */
+  #listIdlePlaces(lines: ScheduledRun['waitingLines']): readonly string[] {
+    const { waitingPlaces, warnings = [] } = this.#harmless.get(keyOf(lines)) ?? unknownVerdict;
+    return waitingPlaces.filter((waiting) => warnings.every(({ place }) => place !== waiting));
   }
 
   /** Whether the command passes without the scheduler. Only a trace shows that, if it has had a deadlock with the scheduler. */
   async passesUnscheduled(scheduled: ScheduledRun): Promise<boolean> {
     if (scheduled.deadlock === undefined) return (await this.#command.runUnscheduled()).ended === 0;
     const path = this.#command.newTracePath();
-    const run = withDeadlockOfTrace(await this.#command.runUnscheduled({ trace: path }), path);
+    const run = withFindingsOfTrace(await this.#command.runUnscheduled({ trace: path }), path, () => false);
     return run.ended === 0 && run.deadlock === undefined;
   }
 
@@ -86,7 +132,7 @@ export class Deadlocks {
     const hurried = await this.#trace(run, false);
     const needsRealTime = hurried !== undefined && deadlockIn(hurried) === undefined && this.#needsRealTime(hurried, run.schedule);
     const trace = needsRealTime ? await this.#trace(run, true) : hurried;
-    return trace === undefined ? { deadlock: undefined, waitingPlaces: [] } : this.#judgeTrace(trace, run);
+    return trace === undefined ? unknownVerdict : this.#judgeTrace(trace, run);
   }
 
   #judgeTrace(trace: Trace, run: ScheduledRun): Verdict {
@@ -96,7 +142,7 @@ export class Deadlocks {
       this.#doubtUnknownHolders(trace);
     }
     const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');
-    return { deadlock: found, waitingPlaces: waits.map(({ location }) => shortLocation(location)) };
+    return { deadlock: found, warnings: listNeverSettled(trace), waitingPlaces: waits.map(({ location }) => shortLocation(location)) };
   }
 
   /** If a thread was ended before it had run out of work, the rule asks how long its calls had waited, and skipped time does not count. */
@@ -135,9 +181,20 @@ export class Deadlocks {
 }
 
 /** For a run that was traced to this file. */
-export function withDeadlockOfTrace(run: ScheduledRun, path: string): ScheduledRun {
+export function withFindingsOfTrace(run: ScheduledRun, path: string, isFailure: IsFailure): ScheduledRun {
   const trace = loadTrace(path);
-  return { ...run, deadlock: trace && deadlockIn(trace) };
+  if (trace === undefined) return run;
+  return withVerdict(run, { deadlock: deadlockIn(trace), warnings: listNeverSettled(trace), waitingPlaces: [] }, isFailure);
+}
+
+function withVerdict(run: ScheduledRun, verdict: Verdict, isFailure: IsFailure): ScheduledRun {
+  const passesOtherwise = run.ended === 0 && verdict.deadlock === undefined;
+  return {
+    ...run,
+    deadlock: verdict.deadlock,
+    neverSettled: passesOtherwise ? verdict.warnings?.find(isFailure) : undefined,
+    isLeftWaiting: verdict.waitingPlaces.length > 0,
+  };
 }
 
 function keyOf(lines: ScheduledRun['waitingLines']): string {
@@ -153,7 +210,15 @@ function loadTrace(path: string): Trace | undefined {
 }
 
 /** One that a database has resolved is a warning, and one that a passing test has provoked is information. */
-function deadlockIn(trace: Trace): Deadlock | undefined {
+function deadlockIn(trace: Trace): StuckFinding | undefined {
   const finding = collectFindings(trace).find(({ rule, severity }) => rule === deadlock.name && severity === 'error');
-  return finding && { message: translateText(finding.message), place: finding.location && shortLocation(finding.location) };
+  return finding && describeFinding(finding);
+}
+
+function listNeverSettled(trace: Trace): readonly StuckFinding[] {
+  return findStuckCalls(trace).map(describeFinding);
+}
+
+function describeFinding({ message, location }: Finding): StuckFinding {
+  return { message: translateText(message), place: location && shortLocation(location) };
 }
