@@ -17,7 +17,17 @@ export function describeScheduleStep(thread: LoggedThread, step: ScheduleStep, i
 
 export function eventOf(thread: LoggedThread, step: StepId, text: TranslatableText): DecidingEvent {
   const site = namedSite(thread, step);
-  return { thread: thread.name, lineage: '', text, place: site?.userCode ?? site?.call ?? null };
+  return { thread: thread.name, lineage: '', text, place: placeOf(site) };
+}
+
+function placeOf(site: OperationSite | undefined): DecidingEvent['place'] {
+  if (site === undefined) return null;
+  return site.userCode ?? (isInNode(site) ? null : site.call);
+}
+
+/** As the timeout of a test of `node:test` is. */
+function isInNode({ call }: OperationSite): boolean {
+  return call?.file.startsWith('node:') === true;
 }
 
 function originOf({ origins }: LoggedThread, id: StepId): Origin {
@@ -45,7 +55,7 @@ export function describeCall(thread: LoggedThread, id: StepId, isNumbered = fals
   const site = namedSite(thread, id);
   if (site === undefined || site.call === null) return translatableText('an operation of Node.js');
   const ofRunner = translatableText('{0} of the test runner', site.api);
-  if (site.isBackground)
+  if (site.isBackground || isInNode(site))
     return site.userCode === null || site.isIndirect ? ofRunner : translatableText('{0} ({1})', ofRunner, shortLocation(site.userCode));
   const name = isNumbered ? translatableText('call {0} of {1}', numberOf(id), site.api) : site.api;
   const call = shortLocation(site.call);

@@ -2,7 +2,7 @@
 
 import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
-import { type Schedule, type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
+import { type Schedule, type ScheduledRun, type StuckFinding, userSteps } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { maskSecrets, maskStart } from '../model/texts/secrets.ts';
 import { checksumOf, noFailure, savedDeadlock, savedNeverSettled, withoutMessage } from './savedErrors.ts';
@@ -72,10 +72,13 @@ export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): 
   const stuck = run.deadlock ?? run.neverSettled;
   if (stuck === undefined) return { ...run, failure };
 
-  const { message, place } = stuck;
-  const located = place === null ? message : `${message.replace(/\.$/, '')} (${place}).`;
-  if (failure === null) return { ...run, failure: { error: located, signature: withoutDetails(message) } };
+  const located = describeStuck(stuck);
+  if (failure === null) return { ...run, failure: { error: located, signature: withoutDetails(stuck.message) } };
   return { ...run, failure: { ...failure, error: `${located} ${failure.error}` } };
+}
+
+export function describeStuck({ message, place }: StuckFinding): string {
+  return place === null ? message : `${message.replace(/\.$/, '')} (${place}).`;
 }
 
 function describeLivelock(lines: string): string {

@@ -99,7 +99,7 @@ export class Sites {
     const facts = { userLine: userLine ?? cause?.userLine };
     const isOfTest = this.ordersTestTimers && type === 'Timeout' && call.getFileName() === testModule;
     if (!isOfTest) return this.#add(name, facts, { api: apiName, call: location, ...ofUser, isBackground });
-    const isDeadline = nameOf(call) !== 'poller';
+    const isDeadline = !call.getFunctionName()?.endsWith('poller');
     const description = { api: isDeadline ? 'timeout' : 'waitFor', call: location, ...ofUser, isBackground: false };
     return this.#add(name, { ...facts, isDeadline }, description);
   }

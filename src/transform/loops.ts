@@ -38,6 +38,19 @@ export function isInEndlessLoop(path: Path | undefined): boolean {
   return around !== undefined && isEndless(around.node);
 }
 
+/** Whether this `await` is the first one of an endless loop without `break` or `return`, and its result is used. */
+export function takesNextItem(path: Path | undefined, parent: Node): boolean {
+  const loop = closest(path, (each) => isFunction(each) || isLoop(each))?.node;
+  if (loop === undefined || !isEndless(loop) || is(parent, 'ExpressionStatement')) return false;
+  const { end } = path!.node;
+  const nodes = [loop];
+  for (const node of nodes) {
+    if (is(node, 'BreakStatement', 'ReturnStatement') || (is(node, 'AwaitExpression') && node.end < end)) return false;
+    if (!isFunction(node)) forEachChild(node, (child) => nodes.push(child));
+  }
+  return true;
+}
+
 function isEndless(node: Node): boolean {
   if (!is(node, 'ForStatement', 'WhileStatement')) return false;
   return !node.test || is(node.test, 'BooleanLiteral', 'NumericLiteral');

@@ -10,7 +10,7 @@ import { endCatchClause, probeCatchClause } from './errors/errorProbes.ts';
 import { exitBlockOf } from './exitBlocks.ts';
 import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
-import { isInCountedLoop, isInLoop } from './loops.ts';
+import { isInCountedLoop, isInLoop, takesNextItem } from './loops.ts';
 import { lastSegment } from './names.ts';
 import { calledPackageOf } from './packageCallbacks.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
@@ -31,6 +31,7 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   if (isInCountedLoop(node, walk)) walk.edits.describe(site, { isInCountedLoop: true });
   const path = walk.tree.pathOf(node);
   if (isInLoop(path)) walk.edits.describe(site, { isInLoop: true });
+  if (takesNextItem(path, parent)) walk.edits.describe(site, { takesNextItem: true });
   const exitBlock = exitBlockOf(path);
   if (exitBlock !== 0) walk.edits.describe(site, { exitBlock });
   const resultFacts = walk.resultFacts.get(node);

@@ -84,7 +84,10 @@ export class StuckCalls {
     const trace = run.ended === 'timeLimit' ? undefined : loadTrace(path);
     removeOwn(path);
     if (trace === undefined && run.ended === 0) this.#command.limits.add([['uncheckedWait', 'an unknown line']]);
-    return trace === undefined ? run : withVerdict(run, this.#judgeTrace(trace, run), () => true);
+    if (trace === undefined) return run;
+    const judged = withVerdict(run, verdictOf(trace), () => true);
+    if (judged.neverSettled === undefined) this.#noteDoubts(trace, judged);
+    return judged;
   }
 
   async #find(run: ScheduledRun, reason: string): Promise<Verdict> {
@@ -132,17 +135,16 @@ export class StuckCalls {
     const hurried = await this.#trace(run, false);
     const needsRealTime = hurried !== undefined && deadlockIn(hurried) === undefined && this.#needsRealTime(hurried, run.schedule);
     const trace = needsRealTime ? await this.#trace(run, true) : hurried;
-    return trace === undefined ? unknownVerdict : this.#judgeTrace(trace, run);
+    if (trace === undefined) return unknownVerdict;
+    const verdict = verdictOf(trace);
+    this.#noteDoubts(trace, { ...run, deadlock: verdict.deadlock });
+    return verdict;
   }
 
-  #judgeTrace(trace: Trace, run: ScheduledRun): Verdict {
-    const found = deadlockIn(trace);
-    if (found === undefined && run.ended === 0) {
-      this.#doubtYoungCycle(trace);
-      this.#doubtUnknownHolders(trace);
-    }
-    const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');
-    return { deadlock: found, warnings: listNeverSettled(trace), waitingPlaces: waits.map(({ location }) => shortLocation(location)) };
+  #noteDoubts(trace: Trace, run: ScheduledRun): void {
+    if (run.deadlock !== undefined || run.ended !== 0) return;
+    this.#doubtYoungCycle(trace);
+    this.#doubtUnknownHolders(trace);
   }
 
   /** If a thread was ended before it had run out of work, the rule asks how long its calls had waited, and skipped time does not count. */
@@ -183,8 +185,19 @@ export class StuckCalls {
 /** For a run that was traced to this file. */
 export function withFindingsOfTrace(run: ScheduledRun, path: string, isFailure: IsFailure): ScheduledRun {
   const trace = loadTrace(path);
-  if (trace === undefined) return run;
-  return withVerdict(run, { deadlock: deadlockIn(trace), warnings: listNeverSettled(trace), waitingPlaces: [] }, isFailure);
+  return trace === undefined ? run : withVerdict(run, verdictOf(trace), isFailure);
+}
+
+function verdictOf(trace: Trace): Verdict {
+  const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');
+  const waitingPlaces = waits.map(({ location }) => shortLocation(location));
+  return { deadlock: deadlockIn(trace), warnings: listNeverSettled(trace), waitingPlaces };
+}
+
+/** Returns the deadlock of this trace, and its warnings about calls that never settled. A trace that can't be read has none. */
+export function readStuckCalls(path: string): readonly StuckFinding[] {
+  const trace = loadTrace(path);
+  return trace === undefined ? [] : [deadlockIn(trace) ?? [], listNeverSettled(trace)].flat();
 }
 
 function withVerdict(run: ScheduledRun, verdict: Verdict, isFailure: IsFailure): ScheduledRun {

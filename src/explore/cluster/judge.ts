@@ -4,6 +4,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { FailureKind } from '../../model/kinds/faultKinds.ts';
 import type { Deed, Place } from '../../model/schedule/lockstep.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
+import type { StuckFinding } from '../../model/schedule/schedule.ts';
 import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import { watchMissedNames } from '../../model/trace/missedNames.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
@@ -26,6 +27,8 @@ export interface ClusterFailure {
   readonly steps?: readonly StateStep[];
   /** Of an exit: the first failed test in the output of the command. */
   readonly test?: FailedTest;
+  /** Set for a hang in which the program has ended, and has left these calls stuck. */
+  readonly neverSettled?: StuckFinding;
 }
 
 export interface NamedState {

@@ -50,5 +50,6 @@ function withoutCrashReport(output: string): string {
 
 function endingOf({ failure }: ClusterRun): Ending {
   if (failure === null) return 'passed';
+  if (failure.neverSettled !== undefined) return 'stuck';
   return failure.kind === 'hang' ? 'timeout' : 'failed';
 }

@@ -8,6 +8,8 @@ import { cleanText } from '../../model/texts/cleanText.ts';
 import { maskSecrets, maskText } from '../../model/texts/secrets.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { NodeState } from '../../model/trace/nodes.ts';
+import { describeStuck } from '../run.ts';
+import { savedNeverSettled } from '../savedErrors.ts';
 import type { StateStep } from './changeCauses.ts';
 import type { HeldUp } from './heldUp.ts';
 import type { AppliedFault } from './injector.ts';
@@ -97,7 +99,7 @@ function tellOvertaking({ message, overtaken, to, atMs }: Overtaking, nameOf: Na
 }
 
 export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: NameOf): StorySentence {
-  const { atMs, place, node, kind, detail, test } = failure!;
+  const { atMs, place, node, kind, detail, test, neverSettled } = failure!;
   const name = node === null ? '' : nameOf(node);
   const sentence = (text: TranslatableText): StorySentence => ({ text, atMs, places: place === null ? [] : [place] });
   const time = duration(atMs);
@@ -117,6 +119,7 @@ export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: N
     );
     return sentence(line === '' ? ends : translatableText('{0} Its last output: {1}', ends, line));
   }
+  if (neverSettled !== undefined) return sentence(translatableText('At {0}, the program ends. {1}', time, describeStuck(neverSettled)));
   if (detail === 'blocked') return sentence(translatableText('At {0}, {1} computes or blocks for longer than the time limit.', time, name));
   const who = name === '' ? translatableText('the cluster') : name;
   return sentence(
@@ -127,7 +130,8 @@ export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: N
 }
 
 /** One line in English, such as "electionSafety is violated". */
-export function headlineOf({ kind, detail }: ClusterFailure): string {
+export function headlineOf({ kind, detail, neverSettled }: ClusterFailure): string {
+  if (neverSettled !== undefined) return savedNeverSettled;
   if (kind === 'invariant') return `The invariant "${clean(detail)}" is violated`;
   if (kind === 'error') return `Uncaught ${clean(detail)}`;
   return kind === 'exit' ? `${/^\d/.test(detail) ? 'Exit code' : 'Killed by'} ${detail}` : 'It does not finish';

@@ -137,6 +137,8 @@ const types = {
   settles: 'text',
   /** A `new Promise` and a `then` in one file have the same number if only that `then` can settle that promise. */
   forwarding: 'number',
+  /** An `await` has this if it gets the next item of a loop that nothing ends, as in `for (;;) handle(await queue.take())`. */
+  takesNextItem: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -16,7 +16,7 @@ import { maxCountedPasses } from './choices.ts';
  * - `uncheckedWait`: these calls were left waiting, and no trace has shown whether that is a deadlock.
  * - `youngCycle`: calls waited for each other at this line when their thread was ended, but too briefly for the rule `deadlock`.
  * - `unknownHolder`: a call at this line waited for a lock when its run ended, and the trace does not show who held that lock.
- * - `neverSettled`: a call at this line never settled, and the run without delays or faults has not shown that it should.
+ * - `neverSettled`: a call at this line never settled, and no run without delays or faults is known to settle it.
  * - `stoppedRun`: a run had not ended this long after the time of `--for`, and was stopped.
  * - `sharedMemory`: this line has created a `SharedArrayBuffer` in a program with workers.
  * - `unordered`: with `--all`, the program has used this, whose callbacks can't be run in every order.
@@ -153,7 +153,7 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   neverSettled: (names) =>
     translatableText(
-      'Not checked: these calls never settled, but they may do the same in an ordinary run: {0}. Run "check" on a trace of the program to see why.',
+      'Not checked: calls never settled at these lines, but no delay or fault is known to be the reason: {0}. Trace the program to see why.',
       names,
     ),
   stoppedRun: (names) =>

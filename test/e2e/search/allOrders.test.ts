@@ -89,7 +89,7 @@ count('a'); count('b');`;
   expect(stdout).toContain('1. prints “a” “b”, and passes\n  2. prints “b” “a”, and passes');
 });
 
-it('tells a deadlock, and a call that is left waiting, from a run that passes', async () => {
+it('tells a deadlock, and a call that never settles, from a run that passes', async () => {
   const { outcomes, code, report } = await exploreAll(`${sleep}let wake;
 let isOpen = false;
 async function first() { await sleep(1); isOpen = true; if (wake) await b; }
@@ -98,8 +98,8 @@ async function third() { await sleep(1); if (!isOpen) await new Promise((resolve
 const a = first();
 const b = second();
 third();`);
-  expect({ code, outcomes }).toEqual({ code: 1, outcomes: [': deadlock', ': waiting', ': passed'] });
-  expect(scheduleSearchReport(report)[0].map(({ text }) => text)).toContain('Outcomes in which calls are left waiting: 1.');
+  expect({ code, outcomes }).toEqual({ code: 1, outcomes: [': deadlock', ': stuck', ': passed'] });
+  expect(scheduleSearchReport(report)[0].map(({ text }) => text)).toContain('All orders were tried: 3 outcomes, and 2 fail.');
 });
 
 it.each([

@@ -1,4 +1,4 @@
-// A run with a deadlock has failed, whatever its exit code.
+// A run with a deadlock or other stuck calls has failed, whatever its exit code.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -104,8 +104,8 @@ it('does not pass a run without a doubt if it exits as soon as its calls wait fo
 it.each([
   ['no further run if nothing is left waiting', 'cross(0, 0); cross(0, 1);', 2, undefined],
   [
-    'one further run if a call is left waiting without a deadlock',
-    'cross(0, 0); (async () => { await new Promise(() => {}); })();',
+    'one further run if a consumer is idle',
+    'cross(0, 0); (async () => { for (;;) console.log(await new Promise(() => {})); })();',
     3,
     { runs: 2, places: ['app.cjs:19'] },
   ],
@@ -148,21 +148,94 @@ it.each([
   expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('Deadlock: ') });
 });
 
+it('says first that it has not checked a wait for a lock that a callback releases', async () => {
+  const code = 'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);';
+  const { stdout, code: exitCode } = await searchAll(code, '--fail-on=doubt');
+  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:19\./);
+  expect(stdout).not.toContain('All orders');
+  expect(exitCode).toBe(1);
+});
+
 it.each([
   [
     'another function releases',
     'async function take() { await gates[0].acquire(); } const give = () => gates[0].release(); take(); take();',
   ],
-  [
-    'a callback releases',
-    'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);',
-  ],
   ['runs an unknown job', 'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();'],
-])('says first that it has not checked a wait for a lock that %s', async (_, code) => {
+  [
+    'an object of its acquisition releases',
+    `const enter = async (at) => { await gates[at].acquire(); return { async [Symbol.asyncDispose]() { gates[at].release(); } }; };
+    const take = (at) => enter(at).then((held) => held);
+    async function swap(at) { await using own = await take(at); await stat('.'); await using other = await take(1 - at); }
+    swap(0); swap(1);`,
+  ],
+])('fails for a wait that never ends at a lock that %s', async (_, code) => {
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('never settled') });
+});
+
+it.each([
+  [
+    'its listener comes too late',
+    `const bell = new (require('node:events'))();
+    (async () => { await stat('.'); await new Promise((wake) => bell.once('ring', wake)); })();
+    setTimeout(() => bell.emit('ring'), 50);`,
+    'emitted before the listener was added',
+  ],
+  [
+    'it skips a callback in a late order',
+    `const order = [];
+    for (const name of 'abc') setTimeout(() => { if (order.push(name) === 3) store(order.join(''), () => {}); });
+    function store(text, done) { if (text === 'cba') return; setImmediate(() => done(null)); }`,
+    'without calling done',
+  ],
+  [
+    'it misses the wake-up of a loop',
+    `let wake;
+    (async () => { await stat('.'); for (;;) { const woken = await new Promise((resolve) => { wake = resolve; }); if (woken) break; } })();
+    setTimeout(() => wake?.(true), 50);`,
+    'never settled',
+  ],
+])('fails the order in which a call is stuck because %s, and replays it', async (_, code, error) => {
+  const { cwd, report } = await explore(code, '--all', '--no-timeline', '--for=10m');
+  expect(report.outcomes.map(({ ending }) => ending)).toEqual(['stuck', 'passed']);
+  expect(report.failure.error).toContain(error);
+  expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('The same failure, in the same order');
+});
+
+const alwaysStuck = 'async function idle() { await new Promise(() => {}); } idle();';
+
+it.each([
+  [
+    'a promise',
+    `${alwaysStuck}
+    let wake; stat('.').then(async () => { await new Promise((resolve) => { wake = resolve; }); });
+    stat('..').then(() => stat('..')).then(() => wake?.());`,
+    /never settled.*app\.cjs:20/,
+  ],
+  [
+    'a callback',
+    `let isOpen = false; stat('.').then(() => { isOpen = true; });
+    function store(mayWrite, done) { if (!mayWrite) return; setImmediate(() => done(null)); }
+    stat('..').then(() => stat('..')).then(() => store(isOpen, () => console.log('stored')));`,
+    /without calling done/,
+  ],
+])('finds the delay that leaves %s stuck, with its timelines, and replays it', async (_, code, error) => {
+  const { cwd, exitCode, report } = await explore(code, '--jobs=1');
+  expect([exitCode, report.failure?.error]).toEqual([1, expect.stringMatching(error)]);
+  expect(report.failure.timelines).toMatchObject({ failing: expect.any(String), passing: expect.any(String) });
+  expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('The same failure, in the same order');
+});
+
+it('names a call as not checked if it never settles without delays either', async () => {
+  const { exitCode, report } = await explore(`cross(0, 0); cross(0, 1); ${alwaysStuck}`, '--runs=3');
+  expect([exitCode, report.leftWaiting]).toEqual([0, undefined]);
+  expect(JSON.stringify(report.doubts)).toMatch(/Not checked: calls never settled.*app\.cjs:19/);
+});
+
+it('passes a call that never settles if a comment silences that finding', async () => {
+  const code = `// trace-concurrency-ignore never-settled\n${alwaysStuck}`;
   const { stdout, code: exitCode } = await searchAll(code, '--fail-on=doubt');
-  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:19\./);
-  expect(stdout).not.toContain('All orders');
-  expect(exitCode).toBe(1);
+  expect([exitCode, stdout]).toEqual([0, expect.stringContaining('Outcomes in which calls are left waiting: 1.')]);
 });
 
 it('has no doubt about a consumer that waits for its next item', async () => {

@@ -73,6 +73,7 @@ async function searchCluster(request: BreakRequest, installation: Installation, 
   const path = prepareOutputPath('schedule', request.cwd, request.out, 'cluster');
   const saving = new Saving();
   const session = await Session.following(sessionRequestOf(request, installation), request.rules);
+  session.failStuckCalls();
   try {
     const search = new FaultSearch({
       ...request,

@@ -7,7 +7,8 @@ import { addFaults, tellMissedFaults } from '../../../explore/cluster/keepFaults
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import type { SimulatedNode } from '../../../explore/cluster/stage.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
-import { isSavedAs } from '../../../explore/savedErrors.ts';
+import { withoutDetails } from '../../../explore/run.ts';
+import { isSavedAs, savedNeverSettled } from '../../../explore/savedErrors.ts';
 import { findExploredCommand, prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import type { CommandRequest } from '../../../host/explore/slots.ts';
 import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
@@ -43,6 +44,8 @@ export async function replayCluster(parsed: ParsedOptions, file: ClusterSchedule
     names: file.names,
     limitMs: readMs(parsed, 'timeout') ?? (isDebugged ? null : defaultLimitMs),
   });
+  if (file.failure?.error === savedNeverSettled)
+    session.failStuckCalls(({ message }) => isSavedAs(file.failure!.signature, `hang ${withoutDetails(message)}`));
   const path = out === undefined ? undefined : prepareOutputPath('schedule', process.cwd(), out, 'cluster');
   const print = times === null && !isJson ? createPrinter(session) : undefined;
   const debugged = isDebugged ? { node: file.node, onOutput: (text: string) => void process.stderr.write(text) } : undefined;

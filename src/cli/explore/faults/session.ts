@@ -16,12 +16,14 @@ import { valueOrNull } from '../../../host/valueOrNull.ts';
 import type { Fault, FaultPlan, RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { StorySentence } from '../../../model/schedule/report.ts';
+import type { StuckFinding } from '../../../model/schedule/schedule.ts';
 import type { ClusterScheduleFile } from '../../../model/schedule/scheduleFile.ts';
 import { describeUnknownName } from '../../../model/trace/missedNames.ts';
 import { makeTemporaryFolder, removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translateText } from '../../../text/translate.ts';
 import { unlessCanceled } from '../cancelation.ts';
 import { type Checks, followingExpected, loadChecks } from './options.ts';
+import { StuckNodes } from './stuckNodes.ts';
 
 export type SessionRequest = Omit<ClusterRequest, 'fields' | 'included'> & {
   readonly checks: Checks;
@@ -44,6 +46,7 @@ export class Session {
   readonly #names: Map<string, string>;
   /** The names of all nodes of a whole run, including nodes that only annotations declare. Empty until {@link #learnNames}. */
   #allNames: readonly string[] = [];
+  #stuckNodes: StuckNodes | undefined;
 
   /** @throws UsageError, HostError, NotSimulatedError */
   constructor(request: SessionRequest) {
@@ -107,7 +110,14 @@ export class Session {
     // A replay that ends early may not have reached the start of the node.
     const isWhole = run.failure === null && rules.untilMs === undefined;
     if (isWhole || this.#allNames.length > 0) this.requireKnownNames(run);
-    return run;
+    return isWhole && this.#stuckNodes !== undefined ? this.#stuckNodes.judge(run, rules, options.trace) : run;
+  }
+
+  /** From now on, a run also fails if it leaves calls stuck. See {@link StuckNodes} for `isWanted`. */
+  failStuckCalls(isWanted?: (warning: StuckFinding) => boolean): void {
+    const record = (plan: FaultPlan, rules: RunRules, trace: string): Promise<ClusterRun> =>
+      this.cluster.run({ trace }, (machine) => new Simulation(machine, { plan, rules, invariants: [] }).run());
+    this.#stuckNodes = new StuckNodes(record, this.cluster.limits, isWanted);
   }
 
   /** @throws NotSimulatedError if an invariant has read a name that no node has */
