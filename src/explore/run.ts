@@ -51,6 +51,8 @@ const inspectorLine =
   /^(Debugger (listening|ending) on ws:|Debugger attached\.$|For help, see: https:|Waiting for the debugger to disconnect)/;
 /** A frame of a stack. Its group has the name of the file and the line. */
 const frameLine = /^at .*[/\\]([^/\\]+:\d+):\d+/;
+/** The frames of Node.js, and those of the scheduler, which only a run without the tracer shows. */
+const foreignFrame = /node:|[/\\]scheduler\.cjs:/;
 const maxErrorLength = 200;
 const maxDiffLines = 20;
 
@@ -113,7 +115,7 @@ function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure
 }
 
 function placeOf(lines: readonly string[], errorAt: number): string | undefined {
-  const frame = errorAt < 0 ? undefined : lines.slice(errorAt).find((line) => frameLine.test(line) && !line.includes('node:'));
+  const frame = errorAt < 0 ? undefined : lines.slice(errorAt).find((line) => frameLine.test(line) && !foreignFrame.test(line));
   return frame && checksumOf(frameLine.exec(frame)![1]!);
 }
 

@@ -133,6 +133,8 @@ export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boo
   if (accesses !== undefined) fileTimes.onTimes = (timesMs) => accesses.noteFileTimes(timesMs);
   const hasChosenOrder = choices !== undefined || recorded?.sleepsAnyTime === true;
   sites.ordersTestTimers = hasChosenOrder;
+  // The steps of a replay may be replayed in turn.
+  if (recorded?.sleepsAnyTime) log.write(['choosing']);
   new ThreadPool(internals, parts, resources, hasChosenOrder ? new WholeFiles(operations, recorded) : undefined).install();
   if (hasChosenOrder) replaceSqliteDates(internals, () => clocks.readDate());
   informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: wallClock.share() }));

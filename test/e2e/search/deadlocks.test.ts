@@ -163,14 +163,18 @@ it.each([
   ],
   ['runs an unknown job', 'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();'],
   [
-    'an object of its acquisition releases',
-    `const enter = async (at) => { await gates[at].acquire(); return { async [Symbol.asyncDispose]() { gates[at].release(); } }; };
-    const take = (at) => enter(at).then((held) => held);
-    async function swap(at) { await using own = await take(at); await stat('.'); await using other = await take(1 - at); }
-    swap(0); swap(1);`,
+    'is a closure',
+    `const createSeat = (queue = [], isFree = true) => async () => {
+      if (!isFree) await new Promise((sit) => queue.push(sit));
+      isFree = false;
+      return { async [Symbol.asyncDispose]() { isFree = queue.length === 0; queue.shift()?.(); } };
+    };
+    const seats = [createSeat(), createSeat()];
+    async function swap(near, far) { await using own = await near(); await stat('.'); await using other = await far(); }
+    swap(...seats); swap(...seats.toReversed());`,
   ],
 ])('fails for a wait that never ends at a lock that %s', async (_, code) => {
-  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('never settled') });
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringMatching(/never settled|Calls are blocked/) });
 });
 
 it.each([

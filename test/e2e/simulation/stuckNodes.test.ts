@@ -1,8 +1,8 @@
 // A search for faults fails a run that ends by itself and leaves calls stuck.
 
 import { expect, it } from 'vitest';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
 import { launchHere } from '../support/launchHere.ts';
-import { makeFolder } from '../support/runs.ts';
 
 const server = `const socket = require('node:dgram').createSocket('udp4');
 socket.on('message', (_, { port }) => socket.send('pong', port, '127.0.0.1')).bind(4100, '127.0.0.1');`;
