@@ -61,7 +61,10 @@ it.each([
 it('replays a read in the middle of a copy', async () => {
   const { cwd, report } = await searchWithReader("await files.copyFile('source', 'target');");
   const { schedule } = report.outcomes.find(({ output }) => output.join() === '""');
-  expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({ stdout: '""\n', stderr: expect.stringContaining('in the same order') });
+  expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
+    stdout: '""\n',
+    stderr: expect.stringContaining('in the same order'),
+  });
 });
 
 it.each([

@@ -43,7 +43,8 @@ it('each function of fs, the timers, streams, node:test, os, process and v8 is c
 });
 
 it('names the unknown functions that the program calls, however it reaches them', async () => {
-  const { report, doubts } = await exploreAll(`import { statfs } from 'node:fs/promises'; import os from 'node:os'; import { GCProfiler } from 'node:v8';
+  const { report, doubts } =
+    await exploreAll(`import { statfs } from 'node:fs/promises'; import os from 'node:os'; import { GCProfiler } from 'node:v8';
 await statfs('.');
 [0].map(process.memoryUsage);
 new GCProfiler();
@@ -86,7 +87,10 @@ it.each([
   ['chance', 'await sleep(Math.random() * 10);'],
   ['a clock', 'await sleep(Date.now() % 10);'],
 ])('does not claim all orders if %s decides how long a test with a timeout sleeps', async (_, body) => {
-  expect(await exploreAll(inTest(body))).toMatchObject({ code: 0, doubts: [expect.stringMatching(/how long its sleeps can take: app.mjs:3/)] });
+  expect(await exploreAll(inTest(body))).toMatchObject({
+    code: 0,
+    doubts: [expect.stringMatching(/how long its sleeps can take: app.mjs:3/)],
+  });
 });
 
 it.each([[['--all']], [[]]])('explore %j stops a first run that spins, and says that nothing was checked', async (mode) => {

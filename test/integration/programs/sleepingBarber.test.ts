@@ -8,7 +8,7 @@ import { root } from '../../e2e/support/runs.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 
 it.each([
-  [[], ['waiting', 'passed']],
+  [[], ['stuck', 'passed']],
   [['checked'], ['passed']],
 ])('with the arguments %j, the barber has the endings %j', async (args, endings) => {
   const cwd = makeFolder({ 'barber.mts': readFileSync(join(root, 'src/templates/threads/example/sleepingBarber.ts')) });
