@@ -13,9 +13,11 @@ export interface ComparisonReport<ShownPlace = Place> {
   readonly leading: number;
   /** Whether the headline is about the results of the runs, which come before their times. */
   readonly hasOtherResult: boolean;
+  /** Whether the headline says that something has failed more often in one run. */
+  readonly hasOtherFailures: boolean;
   /** Whether the runs differ in more than durations, output, warnings and advice. */
   readonly hasDiverged: boolean;
-  /** The largest change first. */
+  /** More failures first, and then the largest change. */
   readonly operations: readonly OperationRow[];
   /** The lines of output first, and then the most likely cause. */
   readonly differences: readonly ShownDifference<ShownPlace>[];

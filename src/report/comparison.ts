@@ -1,7 +1,7 @@
 // Compares two runs, and words the result: its headline, and the sentences on what has become faster or slower.
 
 import { isBeyondSpread } from '../analysis/diff/changeOfTime.ts';
-import { type ComparedOperation, failsInOneRun, isOfScript } from '../analysis/diff/compareOperations.ts';
+import { type ComparedOperation, isOfScript } from '../analysis/diff/compareOperations.ts';
 import { type Comparison, compareTraces } from '../analysis/diff/compareTraces.ts';
 import type { RunName } from '../analysis/diff/difference.ts';
 import type { ComparedTrace } from '../analysis/diff/step.ts';
@@ -19,10 +19,10 @@ const minFactor = 2;
 
 export function describeComparison(runs: Runs, ignoredRules: readonly string[] = []): ComparisonReport {
   const comparison = compareTraces(runs.A, runs.B, ignoredRules);
-  const { hasDiverged, otherResult, differences, folded, omitted } = comparison;
+  const { hasDiverged, hasOtherFailures, otherResult, differences, folded, omitted } = comparison;
   const operations = comparison.operations.map((operation) => rowOf(runs, operation));
   const changes = describeChanges(operations);
-  const summary = changes ?? describeNoChange(operations);
+  const summary = changes ?? (hasOtherFailures ? null : describeNoChange(operations));
 
   // That both runs had the same events says more than that their times agree.
   const hasOtherResult = otherResult !== null;
@@ -30,7 +30,7 @@ export function describeComparison(runs: Runs, ignoredRules: readonly string[] =
   const headline = leadsWithOperations ? summary : translateText(comparison.headline);
   const leading = leadsWithOperations ? 0 : countLeading(comparison, changes !== null);
   const missing = comparison.missing.map(translateText);
-  return { headline, summary, leading, hasOtherResult, hasDiverged, operations, differences, folded, omitted, missing };
+  return { headline, summary, leading, hasOtherResult, hasOtherFailures, hasDiverged, operations, differences, folded, omitted, missing };
 }
 
 /** Other output without a change of time may be a wrong result, whose cause is among the differences of order. */
@@ -45,15 +45,15 @@ function rowOf(runs: Runs, operation: ComparedOperation): OperationRow {
   return { ...operation, name: operation.kind === 'part' ? label : nameOf(operation), part: { label, place: part.location, run, A, B } };
 }
 
-function nameOf({ kind, name }: ComparedOperation): string {
+function nameOf({ kind, name, isPartial }: ComparedOperation): string {
+  if (isPartial && name === '') return t('(counted, but not recorded)');
   if (kind === 'startup') return t('startup');
   return kind === 'run' ? t('whole run') : name;
 }
 
 /** The largest change, and the next one. Null if nothing has changed. */
 function describeChanges(operations: readonly OperationRow[]): string | null {
-  // What fails early is fast, which is no gain.
-  const changed = operations.filter((row) => row.hasChanged && !failsInOneRun(row));
+  const changed = operations.filter(({ hasChanged }) => hasChanged);
   if (changed.length === 0) return null;
 
   // A part can shrink without a gain for the run, so a script is described as a whole if that has changed.
@@ -115,7 +115,7 @@ function isNoise({ verdict }: OperationRow): boolean {
 
 /** Null unless an operation has enough samples to say so. */
 function describeNoChange(operations: readonly OperationRow[]): string | null {
-  if (operations.some(failsInOneRun)) return null;
+  if (operations.some(({ verdict }) => verdict === 'unlike')) return null;
   if (operations.some(isNoise)) return t('The times differ, but waiting for a CPU or the work of the tracer can explain that.');
   return operations.some(({ verdict }) => verdict === 'same') ? t('No change of time stands out from the spread of the runs.') : null;
 }

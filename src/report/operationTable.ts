@@ -1,6 +1,6 @@
 // The columns and cells of the table of operations, and the titles of the lists around it, for every place that shows a comparison.
 
-import type { OperationFigures } from '../analysis/diff/compareOperations.ts';
+import type { RunName } from '../analysis/diff/difference.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
 import { sumOf } from '../model/sumOf.ts';
 import type { Nanoseconds } from '../model/units.ts';
@@ -25,9 +25,9 @@ const columns: readonly OperationColumn[] = [
   { id: 'count', title: translatable('count'), isNumeric: true, textOf: (row) => countsOf(row, 'count') },
   { id: 'median', title: translatable('median'), isNumeric: true, textOf: ({ A, B }) => formatTimes(A?.medianNs, B?.medianNs) },
   { id: 'change', title: translatable('change'), isNumeric: true, textOf: describeVerdict },
-  { id: 'p95', title: translatable('p95'), isNumeric: true, textOf: ({ A, B }) => formatTimes(p95Of(A), p95Of(B)) },
+  { id: 'p95', title: translatable('p95'), isNumeric: true, textOf: (row) => formatTimes(p95Of(row, 'A'), p95Of(row, 'B')) },
   { id: 'commands', title: translatable('commands'), isNumeric: true, textOf: (row) => countsOf(row, 'commands') },
-  { id: 'failed', title: translatable('failed'), isNumeric: true, textOf: (row) => (isActivity(row) ? countsOf(row, 'failed') : '') },
+  { id: 'failed', title: translatable('failed'), isNumeric: true, textOf: (row) => (showsFailures(row) ? countsOf(row, 'failed') : '') },
   { id: 'part', title: translatable('the part that changed most'), isNumeric: false, textOf: describePart },
 ];
 
@@ -44,8 +44,9 @@ export function columnOfPlace({ kind }: OperationRow): OperationColumn['id'] {
   return kind === 'part' ? 'name' : 'part';
 }
 
-function isActivity({ kind }: OperationRow): boolean {
-  return kind !== 'startup' && kind !== 'run' && kind !== 'part';
+function showsFailures({ kind, A, B }: OperationRow): boolean {
+  if (kind === 'run') return A?.failed === 1 || B?.failed === 1;
+  return kind !== 'startup' && kind !== 'part';
 }
 
 function nameOf({ kind, name }: OperationRow): string {
@@ -61,8 +62,8 @@ function countsOf({ A, B }: OperationRow, figure: 'count' | 'commands' | 'failed
   return counts.map((count) => (count === null ? unknown : formatCount(count))).join(' → ');
 }
 
-function p95Of(figures: OperationFigures | null): Nanoseconds | null {
-  return figures !== null && figures.count >= minSamplesForP95 ? figures.p95Ns : null;
+function p95Of(row: OperationRow, run: RunName): Nanoseconds | null {
+  return row.sampleCounts[run] >= minSamplesForP95 ? row[run]!.p95Ns : null;
 }
 
 /** `412 → 158 ms`, or `2.31 s → 158 ms` */
@@ -87,6 +88,8 @@ function describeVerdict(row: OperationRow): string {
       return row.hasOtherTime ? `${formatChange(row)}, ${describeSamples(row)}` : describeSamples(row);
     case 'partial':
       return t('not all recorded');
+    case 'unlike':
+      return row.sampleCounts.A + row.sampleCounts.B === 0 ? t('no success') : t('other outcomes');
     case 'unpaired':
       return t('only in {0}', row.A === null ? 'B' : 'A');
     default:
@@ -100,8 +103,8 @@ function formatChange({ A, B }: OperationRow): string {
 }
 
 /** Of the run that has fewer. */
-export function describeSamples({ A, B }: OperationRow): string {
-  const count = Math.min(A!.count, B!.count);
+export function describeSamples({ sampleCounts }: OperationRow): string {
+  const count = Math.min(sampleCounts.A, sampleCounts.B);
   return count === 1 ? t('one sample') : t('only {0} samples', formatCount(count));
 }
 

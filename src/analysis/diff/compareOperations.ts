@@ -1,36 +1,47 @@
 // Pairs the operations of two runs, and sorts them by how much they have changed.
 
 import { sumOf } from '../../model/sumOf.ts';
+import { totalTime } from '../../model/trace/offCpu.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isBeyondSpread, isNotable, judgeTime, percentileOf, sortedTimes, type TimeVerdict } from './changeOfTime.ts';
+import { growthOfFailures, hasOtherFailures } from './compareFailures.ts';
 import type { RunName } from './difference.ts';
 import { type ChangedPart, findChangedPart } from './matchParts.ts';
 import { type Operation, type OperationKind, operationsOf } from './operations.ts';
 import type { Run } from './step.ts';
 
 export interface OperationFigures {
+  /** How many have started. */
   readonly count: number;
-  /** Both are null if only some of the activities were recorded. */
+  /** The times of the successes. Both are null if there is none, or if only some of the activities were recorded. */
   readonly medianNs: Nanoseconds | null;
   readonly p95Ns: Nanoseconds | null;
-  /** The median for one sample; null if they were not recorded, and for a part. */
+  /** The median for one success; null if they were not recorded, and for a part. */
   readonly commands: number | null;
   readonly failed: number;
 }
 
-/** `unpaired`: only one run has the operation. `partial`: a run has recorded only some of its activities. */
-type OperationVerdict = TimeVerdict | 'unpaired' | 'partial';
+/**
+ * - `unpaired`: only one run has the operation.
+ * - `partial`: a run has recorded only some of its activities.
+ * - `unlike`: a run has no success, or the faster run may only be faster because it has done less of the work.
+ */
+type OperationVerdict = TimeVerdict | 'unpaired' | 'partial' | 'unlike';
 
 export interface ComparedOperation extends Readonly<Record<RunName, OperationFigures | null>> {
   readonly kind: OperationKind;
   /** Of an activity; otherwise empty. */
   readonly name: string;
   readonly verdict: OperationVerdict;
+  /** Whether a run has recorded only a sample of its kind. */
+  readonly isPartial: boolean;
+  /** How many times each run has. */
+  readonly sampleCounts: Readonly<Record<RunName, number>>;
   /** Whether its time or its number of commands has changed enough for a headline, and not only because of another operation. */
   readonly hasChanged: boolean;
   /** Whether its time has. With the verdict `few`, that can be chance. */
   readonly hasOtherTime: boolean;
-  /** By how much the mean time of waiting for a CPU and of the tracer's work has grown. 0 if only one run has the operation. */
+  /** By how much the mean time of waiting for a CPU and of the tracer's work has grown. 0 unless both runs have a success. */
   readonly noiseGrowthNs: Nanoseconds;
   /** The part that has changed most. An operation of the kind `part` always has itself. */
   readonly part: ChangedPart | null;
@@ -46,9 +57,10 @@ const minPartShare = 0.02;
 /** Only so many changes are traced to a part. */
 const maxExplained = 20;
 
-/** The changes beyond the spread first, then the other changes, and then the rest. Within each group, the largest change of the median first. */
+/** More failures first, then the changes beyond the spread, then the other changes, and then the rest. Within each group, the largest change of the median first. */
 export function compareOperations(runs: Runs): readonly ComparedOperation[] {
-  const judged = withoutRepeatedChanges(withoutSteadyParts(pairOperations(runs).map(judge)));
+  const pairs = pairOperations(runs);
+  const judged = withoutRepeatedChanges(withoutSteadyParts(pairs.map((pair) => judge(pair, pairs))));
   judged.sort((one, other) => groupOf(one) - groupOf(other) || Math.abs(growthOf(other)) - Math.abs(growthOf(one)));
   return judged.map(({ pair, ...operation }, at) => {
     if (operation.kind === 'part') return { ...operation, part: ownPartOf(pair) };
@@ -58,17 +70,11 @@ export function compareOperations(runs: Runs): readonly ComparedOperation[] {
   });
 }
 
-/** Whether an operation has failed in one run, and never in the other. */
-export function failsInOneRun({ A, B }: Pick<ComparedOperation, RunName>): boolean {
-  return A !== null && B !== null && A.failed > 0 !== B.failed > 0;
-}
-
 function pairOperations(runs: Runs): readonly Pair[] {
   const pairs = new Map<string, Pair>();
   const listed = new Set<string>();
-  for (const run of [runs.A, runs.B]) {
-    const operations = operationsOf(run);
-    for (const operation of operations) pairs.set(operation.key, { ...pairs.get(operation.key), [run.name]: operation });
+  for (const [run, operations] of Object.entries(operationsOf(runs))) {
+    for (const operation of operations) pairs.set(operation.key, { ...pairs.get(operation.key), [run]: operation });
     for (const { key } of withoutSmallParts(operations)) listed.add(key);
   }
   return Array.from(listed, (key) => pairs.get(key)!);
@@ -76,18 +82,22 @@ function pairOperations(runs: Runs): readonly Pair[] {
 
 function withoutSmallParts(operations: readonly Operation[]): readonly Operation[] {
   const { parts = [], others = [] } = Object.groupBy(operations, ({ kind }) => (kind === 'part' ? 'parts' : 'others'));
-  const runNs = others.find(({ kind }) => kind === 'run')?.samples[0].ns ?? 0;
+  const runNs = totalTime(others.find(({ kind }) => kind === 'run')?.parts() ?? []);
   return [...others, ...parts.slice(0, maxParts).filter(({ samples }) => samples[0].ns >= runNs * minPartShare)];
 }
 
-function judge(pair: Pair): Judged {
+function judge(pair: Pair, all: readonly Pair[]): Judged {
   const { kind, name } = (pair.B ?? pair.A)!;
   const [A, B] = [figuresOf(pair.A), figuresOf(pair.B)];
-  const verdict = verdictOf(pair);
+  // The time of a script contains that of its operations.
+  const verdict = verdictOf(pair, isOfScript({ kind }) ? all : [pair]);
   const hasOtherTime = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(pair.A!.samples, pair.B!.samples));
   const hasOtherCommands = typeof A?.commands === 'number' && typeof B?.commands === 'number' && A.commands !== B.commands;
-  const noiseGrowthNs = pair.A === undefined || pair.B === undefined ? 0 : meanNoiseOf(pair.B) - meanNoiseOf(pair.A);
-  return { pair, kind, name, A, B, verdict, noiseGrowthNs, hasOtherTime, hasChanged: hasOtherTime || hasOtherCommands };
+  const sampleCounts = { A: pair.A?.samples.length ?? 0, B: pair.B?.samples.length ?? 0 };
+  const noiseGrowthNs = sampleCounts.A === 0 || sampleCounts.B === 0 ? 0 : meanNoiseOf(pair.B!) - meanNoiseOf(pair.A!);
+  const isPartial = pair.A?.isPartial === true || pair.B?.isPartial === true;
+  const hasChanged = verdict !== 'unlike' && (hasOtherTime || hasOtherCommands);
+  return { pair, kind, name, A, B, verdict, isPartial, sampleCounts, noiseGrowthNs, hasOtherTime, hasChanged };
 }
 
 function meanNoiseOf({ samples }: Operation): Nanoseconds {
@@ -113,25 +123,56 @@ export function isOfScript({ kind }: Pick<ComparedOperation, 'kind'>): boolean {
   return kind === 'run' || kind === 'part';
 }
 
-function verdictOf({ A, B }: Pair): OperationVerdict {
+/** @param contained - the operations whose time is a part of this one's */
+function verdictOf({ A, B }: Pair, contained: readonly Pair[]): OperationVerdict {
+  if (A?.isPartial || B?.isPartial) return 'partial';
   if (A === undefined || B === undefined) return 'unpaired';
-  return A.isPartial || B.isPartial ? 'partial' : judgeTime(A.samples, B.samples);
+  if (A.samples.length === 0 || B.samples.length === 0) return 'unlike';
+  const verdict = judgeTime(A.samples, B.samples);
+  const claimsChange = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(A.samples, B.samples));
+  if (!claimsChange) return verdict;
+
+  const fasterRun = medianOf(B) < medianOf(A) ? 'B' : 'A';
+  return contained.some((pair) => hasDoneLess(pair, fasterRun)) ? 'unlike' : verdict;
+}
+
+function medianOf({ samples }: Operation): Nanoseconds {
+  return percentileOf(sortedTimes(samples), 0.5);
+}
+
+/** The slow calls are the first to time out or to hang, and a refusal is quick. The remaining times then look better than they are. */
+function hasDoneLess(pair: Pair, run: RunName): boolean {
+  const own = pair[run];
+  const other = pair[run === 'A' ? 'B' : 'A'];
+  const shareOf = (operation: Operation | undefined, countOf: (each: Operation) => number): number =>
+    operation === undefined ? 0 : countOf(operation) / operation.count;
+  const hasMore = (countOf: (each: Operation) => number): boolean => shareOf(own, countOf) > shareOf(other, countOf);
+  return hasMore(({ failed }) => failed) || hasMore(({ refused }) => refused) || hasMore(countOverdue);
+}
+
+/** Counts the open activities that have already taken longer than each success. A running server always has some others. */
+function countOverdue({ samples, openSamples }: Operation): number {
+  const longestNs = samples.reduce((longest, { ns }) => Math.max(longest, ns), 0);
+  return openSamples.filter(({ ns }) => ns > longestNs).length;
 }
 
 function figuresOf(operation: Operation | undefined): OperationFigures | null {
   if (operation === undefined) return null;
-  const { samples, isPartial, commands, failed } = operation;
+  const { count, samples, isPartial, commands, failed } = operation;
   const times = sortedTimes(samples);
+  const hasTimes = !isPartial && samples.length > 0;
   return {
-    count: samples.length,
-    medianNs: isPartial ? null : Math.round(percentileOf(times, 0.5)),
-    p95Ns: isPartial ? null : Math.round(percentileOf(times, 0.95)),
+    count,
+    medianNs: hasTimes ? Math.round(percentileOf(times, 0.5)) : null,
+    p95Ns: hasTimes ? Math.round(percentileOf(times, 0.95)) : null,
     commands: commands.length === 0 ? null : percentileOf(Float64Array.from(commands).sort(), 0.5),
     failed,
   };
 }
 
-function groupOf({ verdict, hasChanged, hasOtherTime }: Judged): number {
+function groupOf(operation: Judged): number {
+  const { verdict, hasChanged, hasOtherTime } = operation;
+  if (hasOtherFailures(operation) && growthOfFailures(operation) > 0) return -1;
   if (isBeyondSpread(verdict)) return 0;
   if (hasChanged) return 1;
   if (hasOtherTime || verdict === 'noise') return 2;

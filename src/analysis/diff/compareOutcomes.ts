@@ -50,7 +50,7 @@ function compareStatuses(a: Run): readonly Divergence[] {
   const changed = a.steps.matched
     .filter(happenedInBoth)
     .filter((step) => step.kind === 'response' && statusOf(step) !== statusOf(step.twin));
-  return groupByLabel(changed).map((alike) => {
+  return groupByChange(changed, statusOf).map((alike) => {
     const steps = [alike[0], alike[0].twin];
     const describe = (step: RunStep, name: TextValue = step.name): TranslatableText =>
       translatableText('{0} got status {1}', name, statusOf(step));
@@ -65,6 +65,11 @@ function compareStatuses(a: Run): readonly Divergence[] {
   });
 }
 
+/** One message describes a group, so its steps must agree in both runs. */
+function groupByChange(steps: readonly MatchedStep[], resultOf: (step: RunStep) => string | number): readonly MatchedStep[][] {
+  return [...Map.groupBy(steps, (step) => `${step.label} ${resultOf(step)} ${resultOf(step.twin)}`).values()];
+}
+
 function statusOf({ run: { trace }, position }: RunStep): string {
   return String(statusOfEvent(trace, position));
 }
@@ -75,7 +80,7 @@ export function compareRaces(a: Run): readonly Divergence[] {
     const winner = winnerOf(step);
     return winner > 0 && ![0, winner].includes(winnerOf(step.twin));
   });
-  return groupByLabel(changed).map((alike) => {
+  return groupByChange(changed, winnerOf).map((alike) => {
     const steps = [alike[0], alike[0].twin];
     return {
       kind: 'race',

@@ -11,7 +11,8 @@ import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } f
 import { collectSteps, hasMessageNames, maxSteps } from './collectSteps.ts';
 import { type CommandSwap, differenceOf, findCommandSwaps } from './compareCommands.ts';
 import { compareCounts } from './compareCounts.ts';
-import { type ComparedOperation, compareOperations, failsInOneRun } from './compareOperations.ts';
+import { type ChangeOfFailures, findChangeOfFailures } from './compareFailures.ts';
+import { type ComparedOperation, compareOperations } from './compareOperations.ts';
 import { compareOrder } from './compareOrder.ts';
 import { compareOutcomes, compareRaces } from './compareOutcomes.ts';
 import { compareOutputs } from './compareOutputs.ts';
@@ -22,10 +23,12 @@ import type { ComparedTrace, Divergence, Run, RunStep } from './step.ts';
 import { matchSteps, StepRows } from './stepRows.ts';
 
 export interface Comparison {
-  /** One sentence, which says nothing about time. */
+  /** One or two sentences, which say nothing about time. */
   readonly headline: TranslatableText;
   /** What comes before any time. `outcome` includes errors, and the order that a search has chosen. Null if the results agree. */
   readonly otherResult: 'outcome' | 'output' | null;
+  /** Whether the headline says that something has failed more often in one run. */
+  readonly hasOtherFailures: boolean;
   /** Whether the runs differ in more than durations, output, warnings and advice. */
   readonly hasDiverged: boolean;
   readonly operations: readonly ComparedOperation[];
@@ -53,6 +56,7 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
     return {
       headline,
       otherResult: null,
+      hasOtherFailures: false,
       hasDiverged: false,
       operations: [],
       differences: [],
@@ -81,8 +85,8 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
     list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })),
   );
   const hasOtherError = findings.some(({ finding }) => finding.severity === 'error');
-  const hasDiverged = result !== null || divergences.length + swaps.length > 0 || hasOtherError;
-  const outcome = result ?? describeFailures(operations);
+  const outcome = describeOutcome(result, findChangeOfFailures(operations), tests);
+  const hasDiverged = outcome !== null || divergences.length + swaps.length > 0 || hasOtherError;
   const isOrderChosen = hasDiverged && [first, second].some((run) => run.isOfSearch || isSimulated(run.trace.header));
   const hasOtherEnd = divergences.some(({ kind }) => kind === 'outcome' || kind === 'race');
   const hasOtherOutcome = outcome !== null || hasOtherError || hasOtherEnd || isOrderChosen;
@@ -91,6 +95,7 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   return {
     headline: outcome ?? describeBehavior(otherResult, hasDiverged, missing.length === 0),
     otherResult,
+    hasOtherFailures: outcome !== null,
     hasDiverged,
     operations,
     differences: [...outputs.slice(0, maxOutputs), ...listed],
@@ -128,19 +133,15 @@ function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): Transla
   return translatableText('A ended with {0}, and B with {1}.', describe(endOfA), describe(endOfB));
 }
 
-function describeFailures(operations: readonly ComparedOperation[]): TranslatableText | null {
-  const failing = operations.find(failsInOneRun);
-  if (failing === undefined) return null;
-  const [failedIn, passedIn] = failing.A!.failed > 0 ? (['A', 'B'] as const) : (['B', 'A'] as const);
-  const { failed, count } = failing[failedIn]!;
-  return translatableText(
-    '{0} failed in {1} ({2} of {3}), but not in {4}.',
-    failing.name,
-    failedIn,
-    { count: failed },
-    { count },
-    passedIn,
-  );
+/** More failures in B come first, also if its exit code is better. A test that fails only in B says the most. */
+function describeOutcome(
+  result: TranslatableText | null,
+  failures: ChangeOfFailures | null,
+  tests: readonly ChangedTest[],
+): TranslatableText | null {
+  if (result === null) return failures?.message ?? null;
+  const hasBrokenTest = tests.some(({ failedIn }) => failedIn.name === 'B');
+  return failures?.worseRun === 'B' && !hasBrokenTest ? translatableText('{0} {1}', failures.message, result) : result;
 }
 
 function describeBehavior(otherResult: Comparison['otherResult'], hasDiverged: boolean, isComplete: boolean): TranslatableText {

@@ -15,6 +15,8 @@ export interface ChangedPart extends Readonly<Record<RunName, Nanoseconds>> {
   readonly run: RunName;
 }
 
+type PartsOfRuns = Readonly<Record<RunName, readonly TimePart[]>>;
+
 /** Other code is named after its function. Samples meet that at any of its lines. */
 const kindsOfCode: ReadonlySet<TimePart['kind']> = new Set(['run', 'package', 'blocked']);
 
@@ -23,13 +25,51 @@ export function isOverhead({ kind }: TimePart): boolean {
   return kind === 'tracer' || kind === 'start';
 }
 
-/** The same for a part of A and its counterpart in B. */
-export function keyOfPart(run: Run, { kind, name, detail, location }: TimePart): string {
-  const sharedKind = kind === 'presumedCommand' ? 'command' : kind;
-  if (location === null) return `${sharedKind} ${name} ${withoutPid(detail)}`;
+/**
+ * The parts of each run, in their order, by a key that a part shares with its counterpart. Parts match by their sites. The others match
+ * by what they do in which function, so a wait stays the same if an edit has rewritten its line.
+ */
+export function matchParts(runs: Readonly<Record<RunName, Run>>, parts: PartsOfRuns): Record<RunName, Map<string, TimePart[]>> {
+  const keys = new Map<TimePart, string>();
+  const byFunction = { A: Map.groupBy(parts.A, keyOfFunction), B: Map.groupBy(parts.B, keyOfFunction) };
+  const keysOfA = new Set(parts.A.map((part) => keyOfSite(runs.A, part)));
+  const commonKeys = new Set(parts.B.map((part) => keyOfSite(runs.B, part)).filter((key) => keysOfA.has(key)));
+  for (const [functionKey, inA] of byFunction.A) {
+    const leftInA = linesWithout(runs.A, inA, commonKeys);
+    const leftInB = linesWithout(runs.B, byFunction.B.get(functionKey) ?? [], commonKeys);
+    if (leftInA.length === 0 || leftInB.length === 0) continue;
+
+    // If lines were joined or split, only their sums can be compared.
+    const isOneToOne = leftInA.length === leftInB.length;
+    for (const lines of [leftInA, leftInB]) {
+      for (const [at, line] of lines.entries()) for (const part of line) keys.set(part, `${functionKey} moved ${isOneToOne ? at : ''}`);
+    }
+  }
+  const group = (run: RunName): Map<string, TimePart[]> => Map.groupBy(parts[run], (part) => keys.get(part) ?? keyOfSite(runs[run], part));
+  return { A: group('A'), B: group('B') };
+}
+
+/** The parts of each line whose key is not among `keys`, in the order of the source. */
+function linesWithout(run: Run, parts: readonly TimePart[], keys: ReadonlySet<string>): readonly TimePart[][] {
+  const sorted = parts.toSorted((one, other) => (one.location?.line ?? 0) - (other.location?.line ?? 0));
+  const lines = Map.groupBy(sorted, (part) => keyOfSite(run, part));
+  return [...lines].filter(([key]) => !keys.has(key)).map(([, line]) => line);
+}
+
+function keyOfFunction(part: TimePart): string {
+  const { name, detail, location } = part;
+  return `${sharedKindOf(part)} ${name} ${location === null ? withoutPid(detail) : baseName(location.file)}`;
+}
+
+function keyOfSite(run: Run, part: TimePart): string {
+  const { kind, name, location } = part;
   const isFunction = kindsOfCode.has(kind) && name !== '';
-  const site = isFunction ? undefined : siteAt(run, location);
-  return `${sharedKind} ${name} ${site ?? baseName(location.file)}`;
+  const site = location === null || isFunction ? undefined : siteAt(run, location);
+  return site === undefined ? keyOfFunction(part) : `${sharedKindOf(part)} ${name} ${site}`;
+}
+
+function sharedKindOf({ kind }: TimePart): TimePart['kind'] {
+  return kind === 'presumedCommand' ? 'command' : kind;
 }
 
 /** The detail can be the name of a thread. */
@@ -52,13 +92,8 @@ function siteAt({ trace, sites }: Run, { file, line }: SourceLocation): number |
 }
 
 /** The part that has grown most, or with a negative `direction` the one that has shrunk most. Null if none has. */
-export function findChangedPart(
-  runs: Readonly<Record<RunName, Run>>,
-  parts: Readonly<Record<RunName, readonly TimePart[]>>,
-  direction: number,
-): ChangedPart | null {
-  const ofA = Map.groupBy(parts.A, (part) => keyOfPart(runs.A, part));
-  const ofB = Map.groupBy(parts.B, (part) => keyOfPart(runs.B, part));
+export function findChangedPart(runs: Readonly<Record<RunName, Run>>, parts: PartsOfRuns, direction: number): ChangedPart | null {
+  const { A: ofA, B: ofB } = matchParts(runs, parts);
   const changes = Array.from(new Set([...ofA.keys(), ...ofB.keys()]), (key): ChangedPart => {
     const [inA, inB] = [ofA.get(key) ?? [], ofB.get(key) ?? []];
     return { part: inB[0] ?? inA[0], run: inB.length > 0 ? 'B' : 'A', A: totalTime(inA), B: totalTime(inB) };

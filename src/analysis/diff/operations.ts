@@ -1,7 +1,8 @@
-// Lists the operations of one run, whose times are compared: its routes, jobs and tests, its startup, and a script with its parts.
+// Lists the operations of two runs, whose times and failures are compared: their routes, jobs and tests, their startup, and a script with its parts.
 
-import { activityCode } from '../../model/codes.ts';
+import { activityCode, servedKinds, spanCode } from '../../model/codes.ts';
 import { sumOf } from '../../model/sumOf.ts';
+import { runDuration } from '../../model/trace/excerpt.ts';
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { totalTime } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -26,7 +27,8 @@ import { lengthOfSpan } from '../workload/requestTime.ts';
 import { RunTime, timeOfRun } from '../workload/runTime.ts';
 import type { TimePart } from '../workload/timeParts.ts';
 import type { TimeSample } from './changeOfTime.ts';
-import { isOverhead, keyOfPart } from './matchParts.ts';
+import type { RunName } from './difference.ts';
+import { isOverhead, matchParts } from './matchParts.ts';
 import type { Run } from './step.ts';
 
 /** A `run` is a whole script, and a `part` is a part of its time. */
@@ -36,14 +38,22 @@ export interface Operation {
   /** The same in both runs. */
   readonly key: string;
   readonly kind: OperationKind;
-  /** Of an activity; otherwise empty. */
+  /** The name of an activity. Empty for other operations, and for the activities that were only counted. */
   readonly name: string;
+  /** How many have started, however they have ended. */
+  readonly count: number;
+  /** The times of the successes. */
   readonly samples: readonly TimeSample[];
+  /** The times so far of those whose end is not in the trace. */
+  readonly openSamples: readonly TimeSample[];
   /** Slow activities are more likely to be recorded under load, so the samples then say nothing about the others. */
   readonly isPartial: boolean;
   /** For each sample whose commands were all recorded. */
   readonly commands: readonly number[];
+  /** Includes those that were aborted, or dropped by the end of their thread. */
   readonly failed: number;
+  /** How many of the successes are responses with a status of 400 to 499. */
+  readonly refused: number;
   /** The parts of one typical sample. */
   readonly parts: () => readonly TimePart[];
 }
@@ -51,37 +61,84 @@ export interface Operation {
 /** The parts of more activities would take longer to sum up, and be no more typical. */
 const maxTypical = 200;
 
-export function operationsOf(run: Run): readonly Operation[] {
-  const { trace } = run;
-  const activities = activitiesOf(trace).flat();
-  const listed = [...activities, ...innerOperations(trace).filter((span) => !namesItsRequest(trace, span))];
-  const ended = listed.filter((span) => trace.spans.outcome[span] === activityCode.succeeded || hasFailed(trace, span));
-  const byName = Map.groupBy(ended, (span) => `${trace.spans.kind[span]} ${trace.strings[trace.spans.name[span]]}`);
-  const ofActivities = Array.from(byName, ([key, spans]) => operationOfActivities(trace, key, spans));
-  if (trace.header.excerpt !== null || !traceHas(trace, 'no gaps')) return ofActivities;
+const minClientError = 400;
 
-  const hasTests = ofActivities.some(({ kind }) => kind === 'test');
-  const isScript = !hasTests && trace.header.ended !== null && !isServer(trace);
-  const parts = isScript ? withoutPauses(timeOfRun(trace)).parts : [];
-  const startup = startupUntilReady(trace, activities) ?? startupAmong(parts);
-  return [...ofActivities, ...(startup === null ? [] : [startup]), ...operationsOfScript(run, parts)];
+export function operationsOf(runs: Readonly<Record<RunName, Run>>): Readonly<Record<RunName, readonly Operation[]>> {
+  const ofScript = { A: partsOfScript(runs.A.trace), B: partsOfScript(runs.B.trace) };
+  const isWork = (part: TimePart): boolean => !isStartup(part);
+  const work = matchParts(runs, { A: ofScript.A.filter(isWork), B: ofScript.B.filter(isWork) });
+  const listFor = (run: RunName): readonly Operation[] => [
+    ...operationsOfActivities(runs[run].trace),
+    ...operationsOfProgram(runs[run].trace, ofScript[run]),
+    ...Array.from(work[run], ([key, alike]) => operationOfParts('part', key, alike)),
+  ];
+  return { A: listFor('A'), B: listFor('B') };
+}
+
+function hasAllTime(trace: Trace): boolean {
+  return trace.header.excerpt === null && traceHas(trace, 'no gaps');
+}
+
+/** Empty for a server, for tests, and for a run that has not ended. */
+function partsOfScript(trace: Trace): readonly TimePart[] {
+  const hasTests = startedActivities(trace).some((span) => trace.spans.kind[span] === spanCode.test);
+  const isScript = hasAllTime(trace) && !hasTests && trace.header.ended !== null && !isServer(trace);
+  return isScript ? withoutPauses(timeOfRun(trace)).parts : [];
+}
+
+const startedActivities = oncePerTrace((trace): readonly SpanIndex[] => {
+  const { kind, outcome } = trace.spans;
+  const listed = [...activitiesOf(trace).flat(), ...innerOperations(trace).filter((span) => !namesItsRequest(trace, span))];
+  return listed.filter((span) => kind[span] !== spanCode.test || outcome[span] !== activityCode.skipped);
+});
+
+function operationsOfActivities(trace: Trace): readonly Operation[] {
+  const byName = Map.groupBy(startedActivities(trace), (span) => `${trace.spans.kind[span]} ${trace.strings[trace.spans.name[span]]}`);
+  const recorded = Array.from(byName, ([key, spans]) => operationOfActivities(trace, key, spans));
+  const counted = [...servedKinds, 'operation' as const].map((kind) => operationOfOmitted(trace, kind));
+  return [...recorded, ...counted.filter(({ count }) => count > 0)];
+}
+
+/** An attempt that its queue has postponed has neither succeeded nor failed. */
+function endOf(trace: Trace, span: SpanIndex): 'succeeded' | 'failed' | 'postponed' | 'open' {
+  const outcome = trace.spans.outcome[span];
+  if (outcome === activityCode.succeeded) return 'succeeded';
+  if (outcome === activityCode.skipped) return 'postponed';
+  const isDropped = outcome === activityCode.unfinished && !Number.isNaN(trace.spans.endNs.at(span));
+  return isDropped || hasFailed(trace, span) ? 'failed' : 'open';
 }
 
 function operationOfActivities(trace: Trace, key: string, spans: readonly SpanIndex[]): Operation {
-  const { thread, startNs, endNs } = trace.spans;
+  const { thread, startNs, endNs, status } = trace.spans;
   const kind = spanKinds[trace.spans.kind[spans[0]]];
+  const { succeeded = [], failed = [], open = [] } = Object.groupBy(spans, (span) => endOf(trace, span));
   const sampleOf = (span: SpanIndex): TimeSample => sampleBetween(trace, thread[span], startNs.at(span), endNs.at(span));
-  const detailed = traceHas(trace, 'no gaps') ? spans.filter((span) => !isWatched(trace, span)) : [];
+  const detailed = traceHas(trace, 'no gaps') ? succeeded.filter((span) => !isWatched(trace, span)) : [];
   return {
     key,
     kind,
     name: trace.strings[trace.spans.name[spans[0]]],
-    samples: spans.map(sampleOf),
+    count: spans.length,
+    samples: succeeded.map(sampleOf),
+    openSamples: open.map((span) => ({ ns: (endNs.at(span) || runDuration(trace.header)) - startNs.at(span), noiseNs: 0 })),
     isPartial: omittedActivities(trace, kind).count > 0,
     commands: detailed.map((span) => countCommands(trace, span)),
-    failed: spans.filter((span) => hasFailed(trace, span)).length,
-    parts: () => typicalParts(trace, spans),
+    failed: failed.length,
+    refused: kind === 'request' ? succeeded.filter((span) => status[span] >= minClientError).length : 0,
+    parts: () => typicalParts(trace, succeeded),
   };
+}
+
+function operationOfOmitted(trace: Trace, kind: SpanKind): Operation {
+  return { ...operationOfParts(kind, `omitted ${kind}`, []), ...omittedActivities(trace, kind), samples: [], isPartial: true };
+}
+
+/** The startup, and the whole run of a script. */
+function operationsOfProgram(trace: Trace, parts: readonly TimePart[]): readonly Operation[] {
+  if (!hasAllTime(trace)) return [];
+  const startup = startupUntilReady(trace, activitiesOf(trace).flat()) ?? startupAmong(parts);
+  const whole = parts.length === 0 ? null : operationOfScript(trace, parts);
+  return [startup, whole].filter((operation) => operation !== null);
 }
 
 function sampleBetween(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): TimeSample {
@@ -131,18 +188,17 @@ function startupAmong(parts: readonly TimePart[]): Operation | null {
   return parts.some(isStartup) ? operationOfParts('startup', 'startup', parts.filter(isStartup)) : null;
 }
 
-function operationsOfScript(run: Run, parts: readonly TimePart[]): readonly Operation[] {
-  if (parts.length === 0) return [];
-  const whole = { ...operationOfParts('run', 'run', parts), commands: commandsUntil(run.trace, Number.POSITIVE_INFINITY) };
-  const work = parts.filter((part) => !isStartup(part));
-  const byKey = Map.groupBy(work, (part) => keyOfPart(run, part));
-  return [whole, ...Array.from(byKey, ([key, alike]) => operationOfParts('part', key, alike))];
+function operationOfScript(trace: Trace, parts: readonly TimePart[]): Operation {
+  const whole = operationOfParts('run', 'run', parts);
+  if (trace.header.ended?.code !== 0) return { ...whole, samples: [], failed: 1 };
+  return { ...whole, commands: commandsUntil(trace, Number.POSITIVE_INFINITY) };
 }
 
 function operationOfParts(kind: OperationKind, key: string, parts: readonly TimePart[]): Operation {
   const noiseOf = (part: TimePart): Nanoseconds => (isOverhead(part) ? part.ns : (part.cpuWaitNs ?? 0));
   const sample = { ns: totalTime(parts), noiseNs: sumOf(parts, noiseOf) };
-  return { key, kind, name: '', samples: [sample], isPartial: false, commands: [], failed: 0, parts: () => parts };
+  const counts = { count: 1, failed: 0, refused: 0 };
+  return { key, kind, name: '', ...counts, samples: [sample], openSamples: [], isPartial: false, commands: [], parts: () => parts };
 }
 
 function commandsUntil(trace: Trace, untilNs: Nanoseconds): readonly number[] {

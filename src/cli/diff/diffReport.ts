@@ -18,7 +18,7 @@ export interface DiffReport {
   readonly traces: Readonly<Record<RunName, string>>;
   readonly headline: string;
   readonly diverged: boolean;
-  /** The largest change first. */
+  /** More failures first, and then the largest change. */
   readonly operations: readonly ReportedOperation[];
   /** The lines of output that differ. They don't make `diverged` true. */
   readonly outputs: readonly ReportedDifference[];

@@ -87,7 +87,7 @@ function isRunning({ kind, manifest }: ListedRun): boolean {
 }
 
 /** A gain means little if the runs have different results, so that comes first. */
-function lineOf({ headline, summary, hasOtherResult }: ShownComparison): string | null {
-  if (summary === null) return null;
+function lineOf({ headline, summary, hasOtherResult, hasOtherFailures }: ShownComparison): string | null {
+  if (summary === null) return hasOtherFailures ? headline : null;
   return hasOtherResult ? `${headline} ${summary}` : summary;
 }

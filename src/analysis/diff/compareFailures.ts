@@ -1,0 +1,74 @@
+// Decides whether an operation fails more often in one of two runs, and says so.
+
+import { sumOf } from '../../model/sumOf.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { RunName } from './difference.ts';
+
+interface Counts {
+  readonly count: number;
+  readonly failed: number;
+}
+
+/** A run that lacks the operation has null. */
+interface CountedOperation extends Readonly<Record<RunName, Counts | null>> {
+  /** Empty for a script, whose exit code says whether it has failed. */
+  readonly name: string;
+  /** Whether a run has recorded only a sample of its kind. */
+  readonly isPartial: boolean;
+}
+
+export interface ChangeOfFailures {
+  readonly worseRun: RunName;
+  readonly message: TranslatableText;
+}
+
+const noCounts: Counts = { count: 0, failed: 0 };
+
+/** The largest growth of failures from A to B. Without a growth, the largest decline. Null if the shares of failures agree. */
+export function findChangeOfFailures(operations: readonly CountedOperation[]): ChangeOfFailures | null {
+  const { sampled = [], complete = [] } = Object.groupBy(operations, ({ isPartial }) => (isPartial ? 'sampled' : 'complete'));
+  const named = complete.filter(({ name }) => name !== '');
+  const changed = [...named, ...sumOfSampled(sampled)].filter(hasOtherFailures);
+  const byGrowth = changed.toSorted((one, other) => growthOfFailures(other) - growthOfFailures(one));
+  if (byGrowth.length === 0) return null;
+
+  if (growthOfFailures(byGrowth[0]) > 0) return describeChange(byGrowth[0], 'B', 'A');
+  return describeChange(byGrowth.at(-1)!, 'A', 'B');
+}
+
+/** Shares that differ by less than one failure differ only because the runs have other counts. */
+export function hasOtherFailures(operation: Pick<CountedOperation, RunName>): boolean {
+  return Math.abs(growthOfFailures(operation)) >= 1;
+}
+
+/** How many more would have failed in B than in A, if both runs had the larger count. */
+export function growthOfFailures({ A, B }: Pick<CountedOperation, RunName>): number {
+  // A run that lacks an operation does not show that its failures have ended.
+  if (B === null) return 0;
+  if (A === null) return B.failed;
+  return (B.failed * A.count - A.failed * B.count) / Math.min(A.count, B.count);
+}
+
+/** A sample prefers failures, and the activities outside of it have no names. Only their sums can be compared. */
+function sumOfSampled(sampled: readonly CountedOperation[]): readonly CountedOperation[] {
+  const sumIn = (run: RunName): Counts | null => {
+    const counts = sampled.flatMap((operation) => operation[run] ?? []);
+    if (counts.length === 0) return null;
+    return { count: sumOf(counts, ({ count }) => count), failed: sumOf(counts, ({ failed }) => failed) };
+  };
+  return [{ name: '', isPartial: true, A: sumIn('A'), B: sumIn('B') }];
+}
+
+function describeChange(operation: CountedOperation, worseRun: RunName, betterRun: RunName): ChangeOfFailures {
+  const subject = operation.isPartial ? translatableText('The operations under load') : operation.name;
+  const worse = operation[worseRun]!;
+  const better = operation[betterRun] ?? noCounts;
+  const values = [subject, worseRun, { count: worse.failed }, { count: worse.count }, betterRun] as const;
+  if (better.count === 0)
+    return { worseRun, message: translatableText('{0} failed in {1} ({2} of {3}), and did not run in {4}.', ...values) };
+  if (better.failed === 0) return { worseRun, message: translatableText('{0} failed in {1} ({2} of {3}), but not in {4}.', ...values) };
+
+  const ofBetter = [{ count: better.failed }, { count: better.count }] as const;
+  const message = translatableText('{0} failed more often in {1} ({2} of {3}) than in {4} ({5} of {6}).', ...values, ...ofBetter);
+  return { worseRun, message };
+}
