@@ -118,7 +118,7 @@ export function* createStory(
     ...whole,
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, time, headline) },
     ...(ofEarlierStarts.length > 0 && {
-      earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), ...countAbsent(ofEarlierStarts, exercised) },
+      earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), ...countAbsent(ofEarlierStarts, findings, exercised) },
     }),
     ...(workload && { workload: { ...workload, hues: trace.threads.map((_, thread) => hueOfThread(trace, thread)) } }),
     ...(exercised.length > 0 && { exercised }),

@@ -14,11 +14,13 @@ import type { Race } from '../../races/raceFindings.ts';
 import { findFileConflicts } from './fileConflicts.ts';
 import { type Texts, textsByKind } from './texts.ts';
 
-/** There can be a million, so all races at one write are the same object. */
+/** There can be a million, so all races at one write in one thread are the same object. A restart is another thread. */
 export function* racesInProbes(trace: Trace): Generator<Race, void> {
-  const bySource = new Map<SourceIndex, Race>();
-  const raceOf = (conflict: Conflict, textsOf: () => Texts): Race =>
-    entryOf(bySource, guiltyWriteOf(conflict).source, () => describe(trace, conflict, textsOf()));
+  const byThread = trace.threads.map(() => new Map<SourceIndex, Race>());
+  const raceOf = (conflict: Conflict, textsOf: () => Texts): Race => {
+    const { task, source } = guiltyWriteOf(conflict);
+    return entryOf(byThread[trace.tasks.thread[task]], source, () => describe(trace, conflict, textsOf()));
+  };
 
   for (const conflict of findFileConflicts(trace)) yield raceOf(conflict, () => textsOfFile(trace.strings[conflict.file]));
   for (const conflict of conflictsOf(trace, ...(Object.keys(textsByKind) as AccessKind[])))

@@ -24,7 +24,8 @@ export function* racesInValues(trace: Trace): Generator<Race, void> {
       0,
       stack.findIndex((row) => log.rows.frame[row] === call),
     );
-    const spots = `${log.rows.spot[stack[depth]]} ${log.rows.spot[race.end]}`;
+    const thread = trace.tasks.thread[log.rows.task[race.end]];
+    const spots = `${thread} ${log.rows.spot[stack[depth]]} ${log.rows.spot[race.end]}`;
     yield entryOf(bySpots, spots, () => describe(log, race, stack[depth], stack.slice(0, depth)));
   }
 }
