@@ -12,6 +12,8 @@ import { topicOf } from './topics.ts';
 const name = 'WebSockets';
 const acceptHeader = 'sec-websocket-accept';
 const open = 1;
+const unknownVersion =
+  'The messages of a WebSocket and their handlers are not recorded, because its version of ws differs from those that Trace Concurrency knows.';
 
 interface NodeWebSocket {
   readonly url: string;
@@ -28,7 +30,7 @@ const patched = new SafeWeakSet<object>();
 export const webSocketSource: Feature = {
   name,
   level: 'watch',
-  start() {
+  start({ recorder }) {
     subscribe(name, 'undici:websocket:open', ({ websocket, handshakeResponse }) => {
       const accept = dataProperty(dataProperty(handshakeResponse, 'headers'), acceptHeader);
       if (isObject(websocket)) topicOf('webSocketAccepted').publish(websocket, typeof accept === 'string' ? accept : undefined);
@@ -36,7 +38,7 @@ export const webSocketSource: Feature = {
     return {
       emitterClassAdded(prototype) {
         patchOnce(classWith(prototype, 'completeUpgrade', 'handleUpgrade'), observeServers);
-        patchOnce(classWith(prototype, 'setSocket', 'emitClose'), observeSockets);
+        patchOnce(classWith(prototype, 'setSocket', 'emitClose'), (own) => observeSockets(own, () => recorder.note(unknownVersion)));
       },
       callCreated({ upgrade }) {
         if (upgrade === 'websocket') patchOnce(nodeClass(), observeNodeClients);
@@ -66,20 +68,24 @@ function patchOnce(prototype: object | undefined, patch: (prototype: object) => 
 function observeServers(prototype: object): void {
   observe(name, prototype, 'completeUpgrade', {
     raisesLimit: true,
-    before(_server, { 1: key, 3: request, 4: socket }) {
+    // Version 7 starts with the key, and version 8 with the extensions. Both end with the request, the socket, its first bytes and a callback.
+    before(_server, args) {
+      const request = args[args.length - 4];
+      const socket = args[args.length - 3];
+      const key = typeof args[0] === 'string' ? args[0] : args[1];
       const url = dataProperty(request, 'url');
       if (typeof key === 'string' && typeof url === 'string' && isObject(socket)) handshakes.set(socket, { key, url });
     },
   });
 }
 
-function observeSockets(prototype: object): void {
+function observeSockets(prototype: object, onUnknown: () => void): void {
   const responses = new SafeWeakMap<object, unknown>();
   const openSocket = (webSocket: object, socket: unknown): void => {
     const atServer = handshakes.get(socket as object);
     const url = atServer?.url ?? dataProperty(webSocket, '_url');
     const sender = dataProperty(webSocket, '_sender');
-    if (typeof url !== 'string' || !isObject(sender)) return;
+    if (typeof url !== 'string' || !isObject(sender)) return onUnknown();
     bySender.set(sender, webSocket);
     patchOnce(getPrototypeOf(sender), observeSenders);
     topicOf('webSocketOpening').publish(webSocket, atServer ? 'server' : 'client', url, dataProperty(webSocket, '_protocol'));

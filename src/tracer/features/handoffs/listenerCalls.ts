@@ -3,18 +3,27 @@
 import type { Handling } from './handling.ts';
 import type { Handoffs } from './handoffs.ts';
 import type { CallObserver } from './items.ts';
+import type { Work } from './settlements.ts';
 
-/** To be called right before the event is emitted. The handling lasts until the first promise of its listeners has settled. */
+/**
+ * To be called right before the event is emitted. The handling lasts until the first promise of its listeners has settled. If that is
+ * rejected, the end of its chain decides, because a listener may catch its own error.
+ */
 export function observeListeners({ settlements }: Handoffs, handling: Handling): Required<CallObserver> {
-  const promiseOfListener = settlements.captureWork();
+  const workOfListeners = settlements.captureWork();
+  let work: Work | undefined;
   return {
     returned() {
-      const promise = promiseOfListener();
+      work = workOfListeners();
       handling.returned();
-      return promise;
+      return work?.promise;
     },
     fulfilled: () => handling.fulfilled(),
-    rejected: (error) => handling.rejected(error),
+    rejected(error) {
+      const endOfChain = work?.findEndOfChain(error);
+      if (endOfChain === undefined) handling.rejected(error);
+      else settlements.follow(endOfChain, handling);
+    },
     lost: () => handling.lost(),
   };
 }

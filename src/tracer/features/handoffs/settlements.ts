@@ -18,6 +18,12 @@ const { onInit, onSettled } = promiseHooks;
 const { then } = Promise.prototype;
 const { isPromise } = util.types;
 
+export interface Work {
+  readonly promise: object;
+  /** If `promise` has just been rejected with `error`, returns the last promise of its chain of `then` and `catch`. */
+  findEndOfChain(error: unknown): object | undefined;
+}
+
 export const settlementsOf: (tracer: Tracer) => Settlements = shared(({ recorder }) => new Settlements(recorder));
 
 export class Settlements {
@@ -54,18 +60,29 @@ export class Settlements {
    * As {@link captureNext}, for code that may be no async function. A pending promise counts only if that code has awaited or chained
    * something. Otherwise it is a signal for later, such as the next item of a queue.
    */
-  captureWork(): () => object | undefined {
+  captureWork(): () => Work | undefined {
     let first: object | undefined;
+    let chained: object | undefined;
+    let last: object | undefined;
     let hasReaction = false;
     const stop = onInit((promise, parent) => {
       if (this.#recorder.isSuppressed) return;
       first ??= promise;
-      hasReaction ||= parent !== undefined;
+      if (parent === undefined) return;
+      hasReaction = true;
+      if (parent === first) chained = promise;
+      if (parent === first || parent === last) last = promise;
     });
+    const findEndOfChain = (error: unknown): object | undefined => {
+      // An `await` of a plain value also has the promise of its function as a parent, but it has settled before that one.
+      if (chained === undefined || !isPending(chained)) return undefined;
+      return stateOf(first!).result === error ? last : undefined;
+    };
     return () => {
       stop();
-      const isSignal = first !== undefined && !hasReaction && !isOfSubclass(first) && stateOf(first).kind === 'pending';
-      return isSignal ? undefined : first;
+      if (first === undefined) return undefined;
+      const isSignal = !hasReaction && isPending(first);
+      return isSignal ? undefined : { promise: first, findEndOfChain };
     };
   }
 
@@ -90,6 +107,10 @@ export class Settlements {
     };
     this.#recorder.withoutRecording(() => apply(then, Promise.resolve(), [() => guarded(part, check)]));
   }
+}
+
+function isPending(promise: object): boolean {
+  return !isOfSubclass(promise) && stateOf(promise).kind === 'pending';
 }
 
 /** For a promise of any realm, since Jest runs each test file in its own. */

@@ -1,6 +1,6 @@
 // The calls of tools of the Model Context Protocol. The number of a request is an id only within its session or its child process.
 
-import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import { SafeWeakMap, SafeWeakSet } from '../../../base/intrinsics.ts';
 import { dataProperty, isObject } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Item } from '../items.ts';
@@ -19,10 +19,21 @@ interface Request {
 }
 
 const protocol = /\/(?:sdk\/dist\/\w+\/shared\/protocol\.js|(?:server|client)\/dist\/src-[\w-]+\.[cm]js)$/;
+const sdkServer = /\/sdk\/dist\/\w+\/server\/mcp\.js$/;
+const splitServer = /\/server\/dist\/mcp-[\w-]+\.[cm]js$/;
 /** By client and by the number of a request. */
 const sends = new SafeWeakMap<object, Map<unknown, Sent | undefined>>();
 /** By the context that a handler gets: the error of its tool, which the server turns into a result. */
 const errors = new SafeWeakMap<object, unknown>();
+/** The contexts whose tool has returned. A later error is about its result. */
+const answered = new SafeWeakSet<object>();
+/** The errors with which another server has responded. Their codes are not about the client of this one. */
+const errorsOfPeers = new SafeWeakSet<object>();
+/** The codes of JSON-RPC for a mistake of the client. */
+const clientCodes: ReadonlyMap<unknown, string> = new Map([
+  [-32601, 'MethodNotFound'],
+  [-32602, 'InvalidParams'],
+]);
 
 export const mcp: Library = {
   name: 'MCP',
@@ -45,13 +56,14 @@ export const mcp: Library = {
       start: (handoffs, [server]: [Protocol], [request, context]: [Request, object]) =>
         request.method === 'tools/call' ? handle(handoffs, server, request, context) : undefined,
     },
+    ...pointsOfTools(sdkServer, 'extra'),
+    ...pointsOfTools(splitServer, 'ctx'),
     {
-      file: /\/(?:sdk\/dist\/\w+\/server\/mcp\.js|server\/dist\/mcp-[\w-]+\.[cm]js)$/,
-      call: /this\.executeToolHandler/,
+      file: protocol,
+      inside: /_onresponse/,
+      call: /(?:\w+\.)?(?:McpError|ProtocolError)(?:\.fromError)?/,
       isOptional: true,
-      start: (_handoffs, _, [, , context]: [unknown, unknown, unknown]) => ({
-        rejected: (error) => isObject(context) && errors.set(context, error),
-      }),
+      start: () => ({ fulfilled: (error: object) => void errorsOfPeers.add(error) }),
     },
     {
       file: protocol,
@@ -62,6 +74,31 @@ export const mcp: Library = {
     },
   ],
 };
+
+/** `contextName`: the variable that has the context of a call. */
+function pointsOfTools(file: RegExp, contextName: string): readonly Point[] {
+  return [
+    {
+      file,
+      inside: /setToolRequestHandlers/,
+      call: /this\.executeToolHandler|cb/,
+      isOptional: true,
+      values: contextName,
+      start: (_, [context]: [object]) => ({
+        fulfilled: () => void answered.add(context),
+        rejected: (error) => void errors.set(context, error),
+      }),
+    },
+    {
+      file,
+      inside: /setToolRequestHandlers/,
+      call: /this\.createToolError/,
+      isOptional: true,
+      values: `${contextName}, error`,
+      start: (_, [context, error]: [object, unknown]) => void errors.set(context, error),
+    },
+  ];
+}
 
 /** `prefix`: of the private members of the client. */
 function pointsOfClient(file: RegExp, prefix: string): readonly Point[] {
@@ -102,12 +139,22 @@ function handle(handoffs: Handoffs, server: Protocol, request: Request, context:
   const transport = server._transport;
   const peer = sessionOf(transport) ?? (dataProperty(transport, '_stdin') === undefined ? undefined : process.pid);
   const handling = handoffs.handle({ items: [{ ...itemOf(handoffs, request, peer), attempt: 1 }], key: [server, request.id] });
+  const endWithError = (error: unknown): void => {
+    const mistake = answered.has(context) ? undefined : mistakeOfClient(error);
+    handling.detail = mistake ?? '';
+    handling.end(mistake === undefined ? 'failed' : 'succeeded', error);
+  };
   return {
     returned: () => handling.returned(),
-    fulfilled: (result: unknown) => handling.end(dataProperty(result, 'isError') === true ? 'failed' : 'succeeded', errors.get(context)),
-    rejected: (error) => handling.rejected(error),
+    fulfilled: (result: unknown) => (dataProperty(result, 'isError') === true ? endWithError(errors.get(context)) : handling.fulfilled()),
+    rejected: endWithError,
     lost: () => handling.lost(),
   };
+}
+
+/** Like a status 4xx, a wrong argument or an unknown tool is no failure of the server. Undefined for any other error. */
+function mistakeOfClient(error: unknown): string | undefined {
+  return isObject(error) && !errorsOfPeers.has(error) ? clientCodes.get(dataProperty(error, 'code')) : undefined;
 }
 
 /** Without a `peer`, only the payload links a call. */

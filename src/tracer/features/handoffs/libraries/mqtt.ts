@@ -16,7 +16,7 @@ export const mqtt: Library = {
   packages: { mqtt: ['5.0', '6'] },
   points: [
     {
-      file: /\/build\/lib\/client\.js$/,
+      file: /\/build\/(?:src\/)?lib\/client\.js$/,
       inside: /publish/,
       call: /this\._checkDisconnecting/,
       values: 'topic, message',
@@ -26,7 +26,7 @@ export const mqtt: Library = {
       },
     },
     {
-      file: /\/build\/lib\/handlers\/(?:publish|pubrel)\.js$/,
+      file: /\/build\/(?:src\/)?lib\/handlers\/(?:publish|pubrel)\.js$/,
       call: /client\.emit/,
       values: 'client',
       start: (handoffs, [client]: [object], args: Emitted) => handle(handoffs, client, args),

@@ -1,6 +1,9 @@
 // The operations of GraphQL. Apollo Server, NestJS and Mercurius run them with graphql-js, Yoga with the executor of graphql-tools, and
 // Mercurius its compiled ones itself. The channels of graphql-js 17 are of no use, because a subscriber makes it add promise reactions.
 
+import { nameError } from '../../../base/describeError.ts';
+import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import { dataProperty, isObject } from '../../../base/properties.ts';
 import type { DescribedCode, Point } from '../library.ts';
 import { endWithErrors } from './graphqlErrors.ts';
 import type { OperationStart } from './operation.ts';
@@ -29,9 +32,23 @@ type Errors = readonly unknown[];
 const execute = /\/graphql\/execution\/execute\.m?js$/;
 const executor = /\/graphql\/execution\/Executor\.m?js$/;
 const toolsExecute = /\/executor\/(?:cjs|esm)\/execution\/execute\.js$/;
+const subscribe = /\/graphql\/execution\/subscribe\.m?js$/;
 const invalid: OperationStart = { name: 'invalid operation', isRequested: true };
 /** Fragments can form a cycle in a document that was not validated. */
 const maxFragmentDepth = 8;
+
+/** By the source of a subscription's events. */
+const subscriptions = new SafeWeakMap<object, Execution>();
+
+const startsSubscription = (file: RegExp): Point<Operations> => ({
+  file,
+  call: /executeSubscription/,
+  isOptional: true,
+  start: (operations, _, [execution]: [Execution]) => ({
+    fulfilled: (source: unknown) => isObject(source) && subscriptions.set(source, execution),
+    rejected: (error) => failSubscription(operations, execution, error),
+  }),
+});
 
 const checksVariables = (file: RegExp): Point<Operations> => ({
   file,
@@ -97,6 +114,28 @@ export const graphql: DescribedCode<Operations> = {
       values: 'exeContext',
       start: (operations, [execution]: [object]) => ({ rejected: () => operations.find(execution)?.abort() }),
     },
+    ...[execute, subscribe, toolsExecute].map(startsSubscription),
+    {
+      file: /\/graphql\/execution\/mapAsyncItera(?:ble|tor)\.m?js$/,
+      call: /iterator\.next/,
+      isAwaited: true,
+      isOptional: true,
+      values: 'iterable',
+      start(operations, [source]: [object]) {
+        const execution = subscriptions.get(source);
+        return execution && { rejected: (error) => failSubscription(operations, execution, error) };
+      },
+    },
+    {
+      file: toolsExecute,
+      inside: /mapSourceToResponse/,
+      call: /wrapError/,
+      isOptional: true,
+      values: 'exeContext, exeContext.signal?.aborted',
+      start(operations, [execution, isAborted]: [Execution, boolean?], [error]: [unknown]) {
+        if (!isAborted) failSubscription(operations, execution, error);
+      },
+    },
     {
       file: /\/mercurius\/index\.js$/,
       call: /(?:cached\.)?jit\.query/,
@@ -131,6 +170,14 @@ export const graphql: DescribedCode<Operations> = {
 /** CommonJS calls an import as `(0, module.name)()`. */
 function importedCall(name: string): RegExp {
   return new RegExp(`${name}|\\(0,\\w+\\.${name}\\)`);
+}
+
+/** Each event of a subscription is an operation, and so is an error of its source. An abort is how a source ends when its client leaves. */
+function failSubscription(operations: Operations, execution: Execution, error: unknown): void {
+  if (nameError(dataProperty(error, 'originalError') ?? error) === 'AbortError') return;
+  const operation = operations.start(describe(operations, execution));
+  operation.returned();
+  endWithErrors(operation, [error]);
 }
 
 /** Outside of a server, a tool is checking the program's own documents. */
