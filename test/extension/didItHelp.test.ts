@@ -41,3 +41,13 @@ it('compares a run that continues only after its start', async () => {
   w.elapse(10_000);
   await expect.poll(() => w.workerScripts).toContain('compareWorker.cjs');
 });
+
+it('says in that line that a route fails now', async () => {
+  const w = openWindow({ files: programFiles('compare', 'library.mjs') });
+  const stored = [await library(), await library({ IS_BROKEN: '1' })];
+  const traces = stored.map((_, at) => w.path(`.trace-concurrency/2026-01-0${at + 1}T00-00-00-library.ctrace`));
+  for (const [at, trace] of traces.entries()) copyRelocated(stored[at], trace, storedCwd, storedCwd);
+  await w.vscode.commands.executeCommand('vscode.open', w.uri(traces[1]));
+  const page = await w.timeline();
+  await expect.poll(async () => (await page.last('sinceLastRun')).text).toContain('GET /books failed in B (10 of 10), but not in A.');
+});

@@ -16,7 +16,7 @@ export interface OperationFigures {
   /** The times of the successes. Both are null if there is none, or if only some of the activities were recorded. */
   readonly medianNs: Nanoseconds | null;
   readonly p95Ns: Nanoseconds | null;
-  /** The median for one success; null if they were not recorded, and for a part. */
+  /** The median for one success, or else for one failure; null if they were not recorded, and for a part. */
   readonly commands: number | null;
   readonly failed: number;
 }

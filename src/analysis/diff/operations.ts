@@ -48,7 +48,7 @@ export interface Operation {
   readonly openSamples: readonly TimeSample[];
   /** Slow activities are more likely to be recorded under load, so the samples then say nothing about the others. */
   readonly isPartial: boolean;
-  /** For each sample whose commands were all recorded. */
+  /** For each success whose commands were all recorded. Without a success, for each such failure. */
   readonly commands: readonly number[];
   /** Includes those that were aborted, or dropped by the end of their thread. */
   readonly failed: number;
@@ -113,7 +113,8 @@ function operationOfActivities(trace: Trace, key: string, spans: readonly SpanIn
   const kind = spanKinds[trace.spans.kind[spans[0]]];
   const { succeeded = [], failed = [], open = [] } = Object.groupBy(spans, (span) => endOf(trace, span));
   const sampleOf = (span: SpanIndex): TimeSample => sampleBetween(trace, thread[span], startNs.at(span), endNs.at(span));
-  const detailed = traceHas(trace, 'no gaps') ? succeeded.filter((span) => !isWatched(trace, span)) : [];
+  const typical = succeeded.length > 0 ? succeeded : failed;
+  const detailed = traceHas(trace, 'no gaps') ? typical.filter((span) => !isWatched(trace, span)) : [];
   return {
     key,
     kind,

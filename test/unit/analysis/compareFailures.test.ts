@@ -1,0 +1,166 @@
+// A comparison counts every request that has started, and calls no run faster that has done less of the work.
+
+import { expect, it } from 'vitest';
+import { activityCode, spanCode } from '../../../src/model/codes.ts';
+import { observationTypes } from '../../../src/model/facts/observations.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { describeComparison } from '../../../src/report/comparison.ts';
+import { toneOf } from '../../../src/report/operationTable.ts';
+import { segmentOf, testManifest } from '../../support/recordStream.ts';
+
+const ms = 1e6;
+const endings = {
+  ok: { outcome: activityCode.succeeded, status: 200 },
+  refused: { outcome: activityCode.succeeded, status: 401 },
+  error: { outcome: activityCode.failed, status: 500 },
+  aborted: { outcome: activityCode.unfinished, status: 0 },
+};
+
+type Requests = readonly [count: number, ending: keyof typeof endings | 'open', durationMs: number, name?: string];
+
+interface RunOptions {
+  readonly isLive?: boolean;
+  readonly code?: number;
+  readonly omitted?: { readonly count: number; readonly failed: number };
+}
+
+function runOf(groups: readonly Requests[], { isLive = false, code = 0, omitted }: RunOptions = {}) {
+  let nowNs = ms;
+  let id = 0;
+  const segment = segmentOf({}, (records) => {
+    for (const [count, ending, durationMs, name = 'GET /report'] of groups) {
+      for (let at = 0; at < count; at++) {
+        records.activityStart(nowNs, ++id, spanCode.request, name);
+        nowNs += durationMs * ms;
+        if (ending !== 'open')
+          records.activityEnd(nowNs, id, spanCode.request, name, 0, endings[ending].outcome, '', endings[ending].status);
+      }
+    }
+    const counted = observationTypes.omittedRequests;
+    if (omitted !== undefined) records.observation(nowNs, counted.code, 0, counted.fields.encode(omitted));
+    records.turnEnd(nowNs);
+    if (!isLive) records.end(nowNs + ms, code, 0);
+  });
+  const manifest = isLive ? { ...testManifest, ended: undefined } : { ...testManifest, ended: { atNs: nowNs + ms, code, signal: null } };
+  return { trace: replay(manifest, [segment], { live: isLive }), damage: null };
+}
+
+function compare(A: ReturnType<typeof runOf>, B: ReturnType<typeof runOf>) {
+  const report = describeComparison({ A, B });
+  return { ...report, row: report.operations.find(({ name }) => name === 'GET /report')! };
+}
+
+const healthy = runOf([
+  [20, 'ok', 600],
+  [5, 'ok', 20],
+]);
+
+it.each(['aborted', 'error', 'open'] as const)('slow requests that are now %s count as failures, and are no gain', (ending) => {
+  const { headline, summary, row, hasDiverged } = compare(
+    healthy,
+    runOf([
+      [5, 'ok', 20],
+      [20, ending, 10],
+    ]),
+  );
+  expect(headline).toBe('GET /report failed in B (20 of 25), but not in A.');
+  expect(row.B).toMatchObject({ count: 25, failed: 20, medianNs: 20 * ms });
+  expect([summary, toneOf(row), hasDiverged]).toEqual([null, 'dim', true]);
+});
+
+it('names the run with more failures, in both directions, and has only the times of the successes', () => {
+  const few = runOf([
+    [1, 'error', 1],
+    [11, 'ok', 300],
+  ]);
+  const many = runOf([
+    [1, 'ok', 300],
+    [11, 'error', 1],
+  ]);
+  expect(compare(few, many).headline).toBe('GET /report failed more often in B (11 of 12) than in A (1 of 12).');
+  expect(compare(many, few).headline).toBe('GET /report failed more often in A (11 of 12) than in B (1 of 12).');
+  expect(compare(few, many).row.B!.medianNs).toBe(300 * ms);
+});
+
+it('leads with a route that fails more often, although another one has improved more and the exit code is better', () => {
+  const before = runOf(
+    [
+      [9, 'error', 1, 'GET /other'],
+      [5, 'ok', 20],
+    ],
+    { code: 1 },
+  );
+  const after = runOf([
+    [9, 'ok', 1, 'GET /other'],
+    [4, 'ok', 20],
+    [1, 'error', 1],
+  ]);
+  expect(compare(before, after).headline).toMatch(/^GET \/report failed in B \(1 of 5\), but not in A\. A ended with exit code 1/);
+});
+
+it('leads with the failures of a route that only the later run has', () => {
+  const after = runOf([
+    [5, 'ok', 20],
+    [3, 'error', 1, 'GET /new'],
+  ]);
+  expect(compare(healthy, after).headline).toBe('GET /new failed in B (3 of 3), and did not run in A.');
+});
+
+it('does not call a route faster that now refuses its requests', () => {
+  const { summary, row } = compare(healthy, runOf([[25, 'refused', 1]]));
+  expect([summary, row.verdict, row.B!.failed]).toEqual([null, 'unlike', 0]);
+});
+
+it('calls a route faster if the same share of its requests fails', () => {
+  const { headline } = compare(
+    runOf([
+      [10, 'ok', 600],
+      [1, 'error', 1],
+    ]),
+    runOf([
+      [20, 'ok', 20],
+      [2, 'error', 1],
+    ]),
+  );
+  expect(headline).toMatch(/^GET \/report is 30 times as fast\./);
+});
+
+it.each([
+  ['has just started', 1, 'faster'],
+  ['hangs', 5000, 'unlike'],
+])('counts the open request of a running server, which %s, as no failure', (_, durationMs, verdict) => {
+  const { row } = compare(
+    healthy,
+    runOf(
+      [
+        [20, 'ok', 20],
+        [1, 'open', durationMs],
+      ],
+      { isLive: true },
+    ),
+  );
+  expect(row).toMatchObject({ verdict, B: { count: 21, failed: 0 } });
+});
+
+it('compares the sums of runs that have recorded only a sample of their requests', () => {
+  const before = runOf(
+    [
+      [5, 'error', 1],
+      [5, 'ok', 20],
+    ],
+    { omitted: { count: 990, failed: 0 } },
+  );
+  const after = runOf(
+    [
+      [5, 'error', 1],
+      [45, 'ok', 20],
+    ],
+    { omitted: { count: 950, failed: 495 } },
+  );
+  expect(compare(before, after).headline).toBe('The operations under load failed more often in B (500 of 1,000) than in A (5 of 1,000).');
+});
+
+it('has no time for a script that has failed', () => {
+  const { operations } = compare(runOf([[1, 'ok', 900]]), runOf([[1, 'ok', 10]], { code: 1 }));
+  expect(operations.filter(({ kind }) => kind === 'run').map(({ B }) => B)).not.toContainEqual(expect.objectContaining({ failed: 0 }));
+});
