@@ -9,8 +9,9 @@ import { isPlainCall, isUserCall } from '../../model/userCode.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
 import { descendsFrom } from '../ancestors.ts';
 import { endOfWait, isLibraryWait, isSleep } from '../attribution/libraryWaits.ts';
+import { pointOfTask } from '../blocks/blocks.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
-import { isTimerBlock } from '../causes/localCauses.ts';
+import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { findAborts } from './aborts.ts';
@@ -50,6 +51,8 @@ interface Step extends Operation {
 }
 
 const repeatingCodes: readonly number[] = [taskCode.interval, taskCode.promise];
+/** A rejection can pass through many promises of a package. */
+const maxBlocksOfRejection = 100;
 
 /** Only work that did not end promptly. O(events + overtaken work) if nobody gives up. */
 export const abandonedWorkOf: (trace: Trace) => readonly AbandonedWork[] = oncePerTrace((trace) => {
@@ -78,7 +81,10 @@ function judge(trace: Trace, giveUp: GiveUp, all: readonly Worker[]): AbandonedW
   const steps = stepsOf(trace, giveUp, working);
   const waits = innermostWaits(trace, giveUp, working);
   const callerWait = waitOfCaller(trace, giveUp);
-  const ends = [...waits.map((wait) => lastKnownEnd(trace, giveUp, wait, callerWait)), ...steps.map(({ endNs }) => endNs)];
+  const ends = [
+    ...waits.map((wait) => lastKnownEnd(trace, giveUp, wait, callerWait)),
+    ...steps.map((step) => endOfStep(trace, giveUp, step)),
+  ];
   const untilNs = [...ends, ...lastRuns(trace, working), ...waitInPackage(trace, giveUp, callerWait, working)].reduce(
     (a, b) => Math.max(a, b),
     atNs,
@@ -150,9 +156,25 @@ function isEndedByCallee(trace: Trace, wait: WaitIndex): boolean {
   return isCall(trace, waker) && waker !== trace.waits.task[wait] && descendsFrom(trace, waker, trace.waits.task[wait]);
 }
 
+/** Whether the moment itself has ended what a task was waiting for. Any time in between is that of a busy thread, and no work. */
+function isEndedByMoment(trace: Trace, giveUp: GiveUp, task: TaskIndex, startNs: Nanoseconds, endNs: Nanoseconds): boolean {
+  if (giveUp.block < 0 || task < 0 || startNs > giveUp.atNs) return false;
+  for (const block of localCauses(trace, pointOfTask(trace, task, endNs), maxBlocksOfRejection)) {
+    if (block === giveUp.block) return true;
+    if (block < giveUp.block || isTimerBlock(trace, block)) return false;
+  }
+  return false;
+}
+
+function endOfStep(trace: Trace, giveUp: GiveUp, { task, startNs, endNs, hasSucceeded }: Step): Nanoseconds {
+  return !hasSucceeded && isEndedByMoment(trace, giveUp, task, startNs, endNs) ? giveUp.atNs : endNs;
+}
+
 /** A wait that never ends is no work, but it keeps a caller waiting. */
-function lastKnownEnd(trace: Trace, { atNs, thread }: GiveUp, wait: WaitIndex, callerWait: WaitIndex): Nanoseconds {
-  if (endOfWait(trace, wait) < Infinity) return endOfWait(trace, wait);
+function lastKnownEnd(trace: Trace, giveUp: GiveUp, wait: WaitIndex, callerWait: WaitIndex): Nanoseconds {
+  const { atNs, thread } = giveUp;
+  const endNs = endOfWait(trace, wait);
+  if (endNs < Infinity) return isEndedByMoment(trace, giveUp, trace.waits.task[wait], trace.waits.startNs.at(wait), endNs) ? atNs : endNs;
   return callerWait >= 0 ? trace.threads[thread].endNs : Math.max(atNs, trace.waits.startNs.at(wait));
 }
 
@@ -165,9 +187,10 @@ function lastRuns(trace: Trace, workers: readonly Worker[]): readonly Nanosecond
   return callbacks.flatMap(({ task }) => (tasks.lastSlice[task] < 0 ? [] : [slices.startNs.at(tasks.lastSlice[task])]));
 }
 
-/** If a package does the work, returns the end of the caller's wait. */
+/** If a package does all of the work, returns the end of the caller's wait. A call that the package makes has its own end. */
 function waitInPackage(trace: Trace, giveUp: GiveUp, callerWait: WaitIndex, workers: readonly Worker[]): readonly Nanoseconds[] {
-  const isDirect = callerWait >= 0 && !giveUp.tasks.some((task) => isCall(trace, task)) && workers.length > 0;
+  const hasCall = [...giveUp.tasks, ...workers.map(({ task }) => task)].some((task) => isCall(trace, task));
+  const isDirect = callerWait >= 0 && workers.length > 0 && !hasCall;
   return isDirect ? [lastKnownEnd(trace, giveUp, callerWait, callerWait)] : [];
 }
 

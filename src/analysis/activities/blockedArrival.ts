@@ -7,16 +7,35 @@ import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { timeByState } from '../account/threadStates.ts';
 import { busyTime } from '../blocks/blocks.ts';
 import { spansByThread } from '../spansByThread.ts';
+import { exchangeOf } from './httpExchanges.ts';
 
 export const stallsOf: ReturnType<typeof spansByThread> = spansByThread('stall');
 
-/** Of the length of a stall. A thread that was free for longer after it has read what had arrived, even on a busy machine. */
-const maxFreeShare = 0.1;
+export interface BlockedArrival {
+  readonly stall: SpanIndex;
+  /** The earliest time within the stall at which it can have arrived: not before it was sent, or before its server listened. */
+  readonly fromNs: Nanoseconds;
+}
 
-/** −1 if there is none, or the span is no request. O(spans) once per trace, then O(log slices). */
-export function stallBeforeRequest(trace: Trace, request: SpanIndex): SpanIndex {
+/** A thread that was free for longer after a stall has read what had arrived. The share refers to the length of the stall. */
+const maxFree = { share: 0.1, ns: 100e6 };
+
+/** Null if there is no such stall, or the span is no request. O(spans + messages) once per trace, then O(log slices). */
+export function blockedArrivalOf(trace: Trace, request: SpanIndex): BlockedArrival | null {
+  const stall = stallBeforeRequest(trace, request);
+  if (stall < 0) return null;
+  const send = trace.messages.send[exchangeOf(trace, request)?.request ?? -1] ?? -1;
+  const sentNs = send < 0 ? 0 : trace.events.timeNs.at(send);
+  const listenedNs = trace.threads[trace.spans.thread[request]].node?.listenedNs?.[0] ?? 0;
+  const fromNs = Math.max(trace.spans.startNs.at(stall), sentNs, listenedNs);
+  return fromNs < trace.spans.endNs.at(stall) ? { stall, fromNs } : null;
+}
+
+function stallBeforeRequest(trace: Trace, request: SpanIndex): SpanIndex {
   const { kind, thread, startNs, endNs } = trace.spans;
   if (kind[request] !== spanCode.request) return -1;
   const readNs = startNs.at(request);
@@ -30,5 +49,8 @@ export function stallBeforeRequest(trace: Trace, request: SpanIndex): SpanIndex 
   const sinceNs = readNs - endNs.at(stall);
   if (sinceNs > stallNs) return -1;
   const freeNs = sinceNs - busyTime(trace, thread[request], endNs.at(stall), readNs);
-  return freeNs <= stallNs * maxFreeShare ? stall : -1;
+  if (freeNs > stallNs * maxFree.share) return -1;
+  // On a busy machine, a thread can look free while it waits for a CPU.
+  const isIdle = freeNs > maxFree.ns && freeNs - timeByState(trace, thread[request], endNs.at(stall), readNs).cpuWait > maxFree.ns;
+  return isIdle ? -1 : stall;
 }

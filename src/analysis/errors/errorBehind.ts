@@ -29,7 +29,8 @@ export function errorBehind(trace: Trace, span: SpanIndex): RecordedError | null
   const { kind, outcome } = trace.spans;
   if (kind[span] !== spanCode.request) return resultsOf(trace).get(span) ?? null;
   const operation = requestedOperationsOf(trace, span).find((each) => outcome[each] === activityCode.failed);
-  return ownErrorOfRequest(trace, span) ?? resultsOf(trace).get(operation ?? -1) ?? null;
+  const ofOperation = operation === undefined ? undefined : resultsOf(trace).get(operation);
+  return ownErrorOfRequest(trace, span) ?? ofOperation ?? null;
 }
 
 const resultsOf = oncePerTrace(

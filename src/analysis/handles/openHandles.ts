@@ -67,6 +67,12 @@ function hasFired(trace: Trace, thread: ThreadIndex, { location }: OpenHandle, a
   return true;
 }
 
+/** Whether a server is open to which no line of user code has led, as when a framework starts the program. */
+export function hasServerOfPackage(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): boolean {
+  const things = handleThingsOf(trace).get(thread) ?? [];
+  return things.some((thing) => thing.name === 'server' && thing.location === null && stateAt(thing, atNs)?.step === 'open');
+}
+
 /** Only a server that user code has created counts. */
 export function isListening(trace: Trace, thread: ThreadIndex): boolean {
   const endNs = seenUntil(trace, thread);

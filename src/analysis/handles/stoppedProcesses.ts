@@ -9,7 +9,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { stopDelayOf } from '../stopDelay.ts';
 import { endlessStallOf } from '../traceEnd.ts';
 import { stopsHandledBy } from './handledStop.ts';
-import { handlesOpenDuring, type OpenHandle } from './openHandles.ts';
+import { handlesOpenDuring, hasServerOfPackage, type OpenHandle } from './openHandles.ts';
 import { testEndsOf } from './testEnds.ts';
 
 export interface Stop {
@@ -48,6 +48,7 @@ function stopOf(trace: Trace, thread: ThreadIndex): Stop | null {
   // A process that ends in an orderly way on a signal was meant to run until then.
   if (overdue === null && exitCode !== null) return null;
   const atNs = overdue === 'signal' ? endNs : (signals[0] ?? endNs);
+  if (overdue === null && hasServerOfPackage(trace, thread, atNs)) return null;
   const handles = handlesOpenDuring(trace, thread, atNs - settleNs, atNs);
   const server = overdue === null ? handles.find(({ kind }) => kind === 'server') : undefined;
   if (server !== undefined) return hasFinishedBeside(trace, thread, server) ? { thread, overdue: 'work', handles } : null;

@@ -6,7 +6,7 @@ import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { capitalizedFunctionName } from '../findings/rule.ts';
 import { labelOf } from '../handles/describeHandle.ts';
-import { handlesOpenDuring } from '../handles/openHandles.ts';
+import { handlesOpenDuring, hasServerOfPackage } from '../handles/openHandles.ts';
 import { isSimulatedServer } from '../simulation.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
@@ -54,13 +54,13 @@ function leftTimers({ trace, timeOf, hasThings, hasLaterThings, hasLasted }: Mom
     }));
 }
 
-/** Nothing keeps a thread open that has exited, and a simulated server is meant to stay up. */
+/** Nothing keeps a thread open that has exited. A simulated server is meant to stay up, and so is the server of a framework. */
 function keptOpen({ trace, timeOf, hasThings, atNs }: Moment): readonly Left[] {
-  const open = trace.threads.flatMap(({ exitCode }, thread) =>
-    hasThings(thread) && ((exitCode === null && !isSimulatedServer(trace, thread)) || atNs !== Number.POSITIVE_INFINITY)
-      ? handlesOpenDuring(trace, thread, timeOf(thread), timeOf(thread))
-      : [],
-  );
+  const open = trace.threads.flatMap(({ exitCode }, thread) => {
+    const isKeptOpen = (exitCode === null && !isSimulatedServer(trace, thread)) || atNs !== Number.POSITIVE_INFINITY;
+    if (!hasThings(thread) || !isKeptOpen || hasServerOfPackage(trace, thread, timeOf(thread))) return [];
+    return handlesOpenDuring(trace, thread, timeOf(thread), timeOf(thread));
+  });
   return groupByLine(open, ({ location }) => location).map(([location, { 0: first, length: count }]) => ({
     kind: 'handle',
     count,

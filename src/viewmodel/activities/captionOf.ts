@@ -1,7 +1,7 @@
 // Says in a few words what matters about a request or test: why it has failed, or what has taken most of its time.
 
 import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
-import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
+import { blockedArrivalOf } from '../../analysis/activities/blockedArrival.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { withoutPauses } from '../../analysis/pausable.ts';
 import { timeOfActivities } from '../../analysis/workload/activityTime.ts';
@@ -27,13 +27,13 @@ export function captionOf(index: TraceIndex, span: SpanIndex): RowCaption {
   const { spans, strings } = trace;
   const bar = { fromNs: spans.startNs.at(span), toNs: endOfSpan(index, span) };
   if (spans.outcome[span] === activityCode.skipped) return { bar, text: '' };
-  const stall = stallBeforeRequest(trace, span);
+  const arrival = blockedArrivalOf(trace, span);
   // The status of a request is in its label.
   const detail = isFailedActivity(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
   const error = detail || errorCaption(trace, span);
-  if (stall >= 0) {
-    const unreadFromNs = spans.startNs.at(stall);
-    const blocked = formatDuration(spans.endNs.at(stall) - unreadFromNs);
+  if (arrival !== null) {
+    const unreadFromNs = arrival.fromNs;
+    const blocked = formatDuration(spans.endNs.at(arrival.stall) - unreadFromNs);
     return { bar, unreadFromNs, text: error || t('may have waited up to {0} for the blocked event loop', blocked) };
   }
   if (error !== '') return { bar, text: error };

@@ -1,6 +1,6 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
-import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
+import { blockedArrivalOf } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
@@ -103,9 +103,10 @@ function streamPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
 }
 
 function arrivalPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
-  const stall = stallBeforeRequest(trace, span);
-  if (stall < 0) return [];
-  const blocked = formatDuration(trace.spans.endNs.at(stall) - trace.spans.startNs.at(stall));
+  const arrival = blockedArrivalOf(trace, span);
+  if (arrival === null) return [];
+  const { stall, fromNs } = arrival;
+  const blocked = formatDuration(trace.spans.endNs.at(stall) - fromNs);
   const link: Phrase = { text: blocked, select: { kind: 'span', index: stall } };
   return translatePhrases(
     'The request was read right after the event loop had been blocked for {0}. Its client may have waited that much longer.',

@@ -1,6 +1,6 @@
 // The cells of the table of requests, tests, outgoing calls and commands.
 
-import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
+import { blockedArrivalOf } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { callsOf } from '../../analysis/attribution/commandCalls.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
@@ -58,7 +58,7 @@ export function durationOf(index: TraceIndex, span: SpanIndex): Nanoseconds {
 /** A request that may have arrived while the event loop was blocked has taken at least that long for its client. */
 export function durationText(index: TraceIndex, span: SpanIndex): string {
   const duration = formatDuration(durationOf(index, span));
-  return stallBeforeRequest(index.trace, span) < 0 ? duration : `≥ ${duration}`;
+  return blockedArrivalOf(index.trace, span) === null ? duration : `≥ ${duration}`;
 }
 
 /** `200`, `200, unfinished` or `failed, ECONNREFUSED`. */

@@ -15,6 +15,7 @@ import { newViewOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { sumOf } from '../../../src/model/sumOf.ts';
 import { countServed } from '../../../src/report/activityCounts.ts';
+import { errorCaption } from '../../../src/viewmodel/detail/describeErrors.ts';
 import { layoutSwimLanes } from '../../../src/viewmodel/own/ownLanes.ts';
 import { routesOf } from '../../../src/viewmodel/run/routes.ts';
 import { noStalls } from '../../support/anySpeed.ts';
@@ -80,6 +81,15 @@ it('the lane of a request has the name and the failure of its operation', async 
     { text: '200, failed', isFailure: true },
     'app.mjs:10 threw RangeError: no badge',
   ]);
+});
+
+it('a request that has succeeded does not get the error of an operation whose span a live trace lacks yet', async () => {
+  const whole = await traceOf();
+  const isListed = ([, span]: readonly [number, number]): boolean => whole.strings[whole.spans.name[span]] !== 'query badge';
+  const activities = whole.attribution!.activities.map((own) => new Map([...own].filter(isListed)));
+  const trace = { ...whole, attribution: { ...whole.attribution!, activities } };
+  const request = flowsOf(whole).find((span) => whole.strings[whole.spans.name[span]] === 'query list')!;
+  expect(errorCaption(trace, request)).toBe('');
 });
 
 it('diff has a row for the requests with one operation, and one for each operation of a batch', async () => {

@@ -5,7 +5,7 @@ import { foldTime } from '../../../src/layout/folds.ts';
 import { newViewOptions, type RowOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { activityCode, spanCode } from '../../../src/model/codes.ts';
-import { observationKinds } from '../../../src/model/facts/observations.ts';
+import { observationKinds, observationTypes } from '../../../src/model/facts/observations.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { LiveTrace } from '../../../src/viewmodel/live/liveTrace.ts';
@@ -202,4 +202,18 @@ it('a request whose end has not been read yet does not grow with the clock', asy
   const list = await listAfter(whole.subarray(first.length));
   expect(linesOf(list)).toEqual(['GET /1 | unfinished | 2.00 ms', 'The latest records have not been read yet.']);
   expect(hiddenBy(list.swimLanes).at(-1)).toBe('not read yet');
+});
+
+it('a request can have waited for a stall only since its server has listened, and not if the thread was idle afterward', () => {
+  const { code, fields } = observationTypes.listening;
+  const trace = traceOf((records) => {
+    records.observation(18_000 * ms, code, 0, fields.encode({ address: '127.0.0.1:3000' }));
+    records.span(19_000 * ms, spanCode.stall, 18_900 * ms, 18_900 * ms, '');
+    serve(records, { id: 1, atMs: 19_001 });
+    serve(records, { id: 2, atMs: 20_000 });
+  });
+  expect(linesOf(layoutOf(trace))).toEqual([
+    'GET /1 | 200 | ≥ 1.00 ms | may have waited up to 1.00 s for the blocked event loop',
+    'GET /2 | 200 | 1.00 ms | handle ran  1.00 ms',
+  ]);
 });
