@@ -6,7 +6,7 @@ import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { describeComparison } from '../../../src/report/comparison.ts';
 import { toneOf } from '../../../src/report/operationTable.ts';
-import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 const ms = 1e6;
 const endings = {
@@ -160,7 +160,21 @@ it('compares the sums of runs that have recorded only a sample of their requests
   expect(compare(before, after).headline).toBe('The operations under load failed more often in B (500 of 1,000) than in A (5 of 1,000).');
 });
 
-it('has no time for a script that has failed', () => {
-  const { operations } = compare(runOf([[1, 'ok', 900]]), runOf([[1, 'ok', 10]], { code: 1 }));
-  expect(operations.filter(({ kind }) => kind === 'run').map(({ B }) => B)).not.toContainEqual(expect.objectContaining({ failed: 0 }));
+it('has no time for a script that has failed, and does not praise its early end', () => {
+  const scriptOf = (timerMs: number, code: number) => {
+    const endNs = timerMs * ms;
+    const segment = segmentOf({}, (records) => {
+      records.string('Timeout');
+      records.sourceFile('/app/app.ts', [site('call', 'setTimeout', 1)]);
+      records.createdAt(1);
+      records.asyncInit(ms, 2, 1, 1);
+      records.asyncBefore(endNs - 1000, 2);
+      records.asyncAfter(endNs, 2);
+      records.end(endNs, code, 0);
+    });
+    return { trace: replay({ ...testManifest, ended: { atNs: endNs, code, signal: null } }, [segment]), damage: null };
+  };
+  const { operations, summary } = compare(scriptOf(3000, 0), scriptOf(100, 1));
+  expect(operations.find(({ kind }) => kind === 'run')!.B).toMatchObject({ count: 1, failed: 1, medianNs: null });
+  expect(summary).toBeNull();
 });
