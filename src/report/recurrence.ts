@@ -27,28 +27,12 @@ export function hasRecurred(exercised: readonly ExercisedFunction[], finding: Na
   return exercised.some((each) => isMet(each) && isSubjectOf(each, finding));
 }
 
-/**
- * Counts the findings whose evidence is all in earlier starts. One with further occurrences may have some in the latest start too, and
- * one of the `latest` may be the same problem at another line.
- */
-export function countAbsent(
-  findings: readonly Finding[],
-  latest: readonly Finding[],
-  exercised: readonly ExercisedFunction[],
-): Record<'goneCount' | 'unseenCount', number> {
-  const present = new Set(latest.map(nameFinding).map(keyOf));
-  const withAllEvidence = findings.filter(({ isOfLastRestart, count, evidence }) => isOfLastRestart || count <= evidence.length);
-  const absent = withAllEvidence.filter((finding) => !present.has(keyOf(nameFinding(finding))));
-  const goneCount = absent.filter((finding) => hasRecurred(exercised, nameFinding(finding))).length;
-  return { goneCount, unseenCount: absent.length - goneCount };
-}
-
-function keyOf({ rule, file, name }: NamedFinding): string {
+export function keyOfFinding({ rule, file, name }: NamedFinding): string {
   return JSON.stringify([rule, file, name]);
 }
 
 /** Each of `others` matches one finding, so that one of two alike can be gone. */
 export function withoutMatches(findings: readonly NamedFinding[], others: readonly NamedFinding[]): readonly NamedFinding[] {
-  const unmatched = Map.groupBy(others, keyOf);
-  return findings.filter((finding) => unmatched.get(keyOf(finding))?.pop() === undefined);
+  const unmatched = Map.groupBy(others, keyOfFinding);
+  return findings.filter((finding) => unmatched.get(keyOfFinding(finding))?.pop() === undefined);
 }

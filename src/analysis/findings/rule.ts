@@ -44,6 +44,8 @@ export interface Rule {
    * Without it, such a run never shows that.
    */
   readonly recursWith?: Recurrence;
+  /** Set if the count of a finding has the occurrences of all threads. Other rules may report one example, and drop the rest. */
+  readonly countsAllOccurrences?: true;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }

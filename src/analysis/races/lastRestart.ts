@@ -5,6 +5,13 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Found } from '../findings/rule.ts';
 import { familyName } from '../threadNames.ts';
 
+/** The items that no other one follows in a later restart. */
+export function ofLastRestart<Item>(trace: Trace, items: readonly Item[], taskOf: (item: Item) => TaskIndex): readonly Item[] {
+  const startOf = (task: TaskIndex): number => trace.threads[trace.tasks.thread[task]].startNs;
+  const latest = items.map(taskOf).reduce((one, other) => (startOf(other) > startOf(one) ? other : one));
+  return items.filter((item) => !isOfLaterRestart(trace, latest, { evidence: [{ kind: 'task', index: taskOf(item) }] }));
+}
+
 /** Whether a task belongs to a later restart than the evidence, which must be tasks. */
 export function isOfLaterRestart(trace: Trace, task: TaskIndex, { evidence }: Pick<Found, 'evidence'>): boolean {
   const { tasks, threads, events } = trace;

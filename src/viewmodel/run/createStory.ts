@@ -30,13 +30,13 @@ import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { chooseNextStep } from '../../report/nextStep.ts';
 import { uncaughtError } from '../../report/outcome.ts';
-import { countAbsent } from '../../report/recurrence.ts';
 import { describeLoadTest, describeWorkload } from '../../report/workload.ts';
 import { formatInstant } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { criticalSteps, endOfGuessedTimer, isStepOnLanes, totalOfPart } from './criticalSteps.ts';
+import { countAbsent, withoutUnproven } from './earlierFindings.ts';
 import { leftListOf } from './leftList.ts';
 import { listMeanwhile } from './listMeanwhile.ts';
 import { numberFindings } from './numberFindings.ts';
@@ -121,7 +121,7 @@ export function* createStory(
       earlierStarts: { ...numberFindings(trace, ofEarlierStarts, allTime), ...countAbsent(ofEarlierStarts, findings, exercised) },
     }),
     ...(workload && { workload: { ...workload, hues: trace.threads.map((_, thread) => hueOfThread(trace, thread)) } }),
-    ...(exercised.length > 0 && { exercised }),
+    ...(exercised.length > 0 && { exercised: withoutUnproven(exercised, ofEarlierStarts) }),
     headline,
     tally: tallyOf(trace),
     ...(isAboutDuration(trace, findings, time) && { isAboutDuration: true as const }),

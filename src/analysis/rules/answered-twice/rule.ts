@@ -21,6 +21,7 @@ export const answeredTwice: Rule = {
   ].join('\n\n'),
   severity: 'warning',
   recursWith: 'call',
+  countsAllOccurrences: true,
   suggestion: translatableText('Return after the first response, or check headersSent before the second one.'),
   find(trace) {
     const bySecond = Map.groupBy(findAnswers(trace), ({ second }) => findingId('answeredTwice', second, ''));

@@ -36,6 +36,7 @@ export const eventLoopBlocked: Rule = {
   ].join('\n\n'),
   severity: 'warning',
   recursWith: 'call',
+  countsAllOccurrences: true,
   isAboutTime: true,
   thresholds,
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),

@@ -25,6 +25,7 @@ export const notAwaited: Rule = {
   ].join('\n\n'),
   severity: 'warning',
   recursWith: 'call',
+  countsAllOccurrences: true,
   headlines: {
     result: (finding, trace) => translatableText('Ran for {0}, with a call that was not awaited', runLengthOfFinding(trace, finding)),
   },

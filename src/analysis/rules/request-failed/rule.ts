@@ -34,6 +34,7 @@ export const requestFailed: Rule = {
   ].join('\n\n'),
   severity: 'warning',
   recursWith: 'request',
+  countsAllOccurrences: true,
   suggestion: null,
   find(trace) {
     const failures = findFailures(trace);

@@ -10,6 +10,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { timeByState } from '../../account/threadStates.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { ofLastRestart } from '../../races/lastRestart.ts';
 import { findQuerySeries } from './querySeries.ts';
 import { findRepeatedQueries } from './repeatedQueries.ts';
 import { thresholds } from './thresholds.ts';
@@ -51,7 +52,7 @@ export const sequentialAwaits: Rule = {
     const queries = findRepeatedQueries(trace);
     const ids = new Set(queries.map(({ id }) => id));
     const others = [...Map.groupBy(findSeries(trace), ({ steps }) => trace.waits.source[steps[0]]).values()]
-      .map((all) => ({ all, typical: all.sort((a, b) => a.savingNs - b.savingNs)[all.length >> 1] }))
+      .map((all) => ({ all, typical: typicalOf(trace, all) }))
       .sort((a, b) => b.typical.savingNs - a.typical.savingNs)
       .map(({ all, typical }) => findingOf(trace, typical, all));
     const loops = queries.concat(others.filter(({ id }) => !ids.has(id)));
@@ -60,6 +61,11 @@ export const sequentialAwaits: Rule = {
     return [...loops.filter(({ name }) => !testCallback.test(name)), ...findQuerySeries(trace, reported)];
   },
 };
+
+function typicalOf(trace: Trace, all: readonly Series[]): Series {
+  const current = ofLastRestart(trace, all, ({ steps }) => trace.waits.task[steps[0]]);
+  return current.toSorted((a, b) => a.savingNs - b.savingNs)[current.length >> 1];
+}
 
 function findingOf(trace: Trace, { steps, durationNs, savingNs }: Series, all: readonly Series[]): Found {
   const { waits, tasks, sources, strings } = trace;
@@ -73,6 +79,7 @@ function findingOf(trace: Trace, { steps, durationNs, savingNs }: Series, all: r
     name,
     location,
     count: all.length,
+    isOfLastRestart: true,
     message:
       others.length === 0
         ? translatableText(

@@ -10,6 +10,7 @@ import { statusOfEvent } from '../../activities/statusOfEvent.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
+import { isOfLaterRestart } from '../../races/lastRestart.ts';
 import { type FanOut, findFanOut } from './fanOut.ts';
 import { findOverlappingCalls } from './overlappingCalls.ts';
 import { findPeaks, type Peak, type Resource } from './peaks.ts';
@@ -55,7 +56,8 @@ export const unboundedConcurrency: Rule = {
       const fanOut = harm !== null || peak.operations.length >= excessive[peak.resource] ? findFanOut(trace, peak.operations) : null;
       if (fanOut === null) continue;
       const known = bySource.get(fanOut.source);
-      if (known === undefined || (known.severity === 'information' && harm !== null))
+      const isLater = known !== undefined && isOfLaterRestart(trace, peak.operations[0], known);
+      if (known === undefined || isLater || (known.severity === 'information' && harm !== null))
         bySource.set(fanOut.source, findingOf(trace, peak, fanOut, harm));
     }
     const overlaps = findOverlappingCalls(trace).flatMap((calls) => calls.map((call) => overlapOf(trace, call)));
