@@ -1,10 +1,10 @@
 // Says in a few words what matters about a request or test: why it has failed, or what has taken most of its time.
 
 import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
-import { blockedArrivalOf } from '../../analysis/activities/blockedArrival.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { withoutPauses } from '../../analysis/pausable.ts';
 import { timeOfActivities } from '../../analysis/workload/activityTime.ts';
+import { blockedArrivalOf } from '../../analysis/workload/blockedArrival.ts';
 import { innermostOpenWait } from '../../analysis/workload/decidingWaits.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { textsOfWait } from '../../layout/calls/labelWaits.ts';

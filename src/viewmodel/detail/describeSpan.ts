@@ -1,6 +1,5 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
-import { blockedArrivalOf } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
@@ -11,6 +10,7 @@ import { retriesOf } from '../../analysis/calls/retries.ts';
 import { placeOfActivity } from '../../analysis/flows/flowTree.ts';
 import { packageOfStall } from '../../analysis/stalls/stallFrames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
+import { blockedArrivalOf } from '../../analysis/workload/blockedArrival.ts';
 import { outcomeLabel } from '../../layout/activityRows.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';

@@ -1,6 +1,5 @@
 // The cells of the table of requests, tests, outgoing calls and commands.
 
-import { blockedArrivalOf } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { callsOf } from '../../analysis/attribution/commandCalls.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
@@ -9,6 +8,7 @@ import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { lineOfCommand } from '../../analysis/databases/describeCommands.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
+import { blockedArrivalOf } from '../../analysis/workload/blockedArrival.ts';
 import { outcomeLabel } from '../../layout/activityRows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';

@@ -59,7 +59,9 @@ export const possibleDeadlock: Rule = {
         .find((other) => canCollide(trace, order, other));
       if (opposite === undefined) continue;
       const [one, other] = [order, opposite].sort((a, b) => trace.sources.line[b.second.source] - trace.sources.line[a.second.source]);
-      entryOf(found, `${one.second.source} ${other.second.source}`, () => describe(trace, one, other));
+      // Each restart by a watcher needs its own evidence.
+      const thread = trace.tasks.thread[order.second.requester];
+      entryOf(found, `${thread} ${one.second.source} ${other.second.source}`, () => describe(trace, one, other));
     }
     return mergeAlike([...found.values()]);
   },

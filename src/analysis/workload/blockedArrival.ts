@@ -9,9 +9,9 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { timeByState } from '../account/threadStates.ts';
+import { exchangeOf } from '../activities/httpExchanges.ts';
 import { busyTime } from '../blocks/blocks.ts';
 import { spansByThread } from '../spansByThread.ts';
-import { exchangeOf } from './httpExchanges.ts';
 
 export const stallsOf: ReturnType<typeof spansByThread> = spansByThread('stall');
 
