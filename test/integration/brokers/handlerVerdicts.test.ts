@@ -19,12 +19,11 @@ async function traceOf(args: readonly string[], cwd = programs) {
 }
 
 describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => {
-  it('a listener that catches the error of its promise has not failed', async () => {
+  it('a listener has not failed if it catches the rejection of a promise that is only a signal', async () => {
     expect(describeActivities(await traceOf(['caughtInListener.mjs']), 'event')).toEqual({
       'WS /caught succeeded': 1,
       'WS /caughtLater succeeded': 1,
-      'WS /caughtAtOnce succeeded': 1,
-      'WS /untilClosed succeeded': 1,
+      'WS /loggedError failed': 1,
       'WS /passedOn failed': 1,
       'WS /afterValue failed': 1,
       'WS /afterThenable failed': 1,

@@ -6,8 +6,8 @@ import type { CallObserver } from './items.ts';
 import type { Work } from './settlements.ts';
 
 /**
- * To be called right before the event is emitted. The handling lasts until the first promise of its listeners has settled. If that is
- * rejected, the end of its chain decides, because a listener may catch its own error.
+ * To be called right before the event is emitted. The handling lasts until the first promise of its listeners has settled. The
+ * rejection of an async function is a failure. Any other promise may only be a signal, so the end of its chain decides.
  */
 export function observeListeners({ settlements }: Handoffs, handling: Handling): Required<CallObserver> {
   const workOfListeners = settlements.captureWork();

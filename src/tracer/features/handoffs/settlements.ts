@@ -20,7 +20,7 @@ const { isPromise } = util.types;
 
 export interface Work {
   readonly promise: object;
-  /** If `promise` has just been rejected with `error`, returns the last promise of its chain of `then` and `catch`. */
+  /** If `promise` is not that of an async function, and has just been rejected with `error`, returns the last promise of its chain. */
   findEndOfChain(error: unknown): object | undefined;
 }
 
@@ -69,8 +69,9 @@ export class Settlements {
       if (this.#recorder.isSuppressed) return;
       first ??= promise;
       if (parent === undefined) return;
+      // An async function has awaited something else before its caller can chain its promise.
+      if (parent === first && !hasReaction) chained = promise;
       hasReaction = true;
-      if (parent === first) chained = promise;
       if (parent === first || parent === last) last = promise;
     });
     const findEndOfChain = (error: unknown): object | undefined => {
@@ -81,6 +82,8 @@ export class Settlements {
     return () => {
       stop();
       if (first === undefined) return undefined;
+      // An async function can also throw before its first `await`.
+      if (!isPending(first)) chained = undefined;
       const isSignal = !hasReaction && isPending(first);
       return isSignal ? undefined : { promise: first, findEndOfChain };
     };

@@ -9,12 +9,12 @@ const reject = async () => {
   await null;
   throw new Error('rejected');
 };
+const closing = (socket) => new Promise((_, fail) => socket.once('close', fail));
 const listeners = {
-  '/caught': () => void reject().catch(ignore),
-  '/caughtLater': () => void reject().then(ignore).catch(ignore),
-  '/caughtAtOnce': () => void Promise.reject(new Error('rejected')).catch(ignore),
-  '/untilClosed': (socket) => void new Promise((_, fail) => socket.once('close', fail)).catch(ignore),
-  '/passedOn': () => void reject().then(ignore),
+  '/caught': (socket) => void closing(socket).catch(ignore),
+  '/caughtLater': (socket) => void closing(socket).then(ignore).catch(ignore),
+  '/passedOn': (socket) => void closing(socket).then(ignore),
+  '/loggedError': () => void reject().catch(ignore),
   '/afterValue': reject,
   '/afterThenable': async () => {
     // biome-ignore lint/suspicious/noThenProperty: the queries of many clients are thenables
