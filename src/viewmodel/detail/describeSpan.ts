@@ -1,6 +1,5 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
-import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
@@ -11,6 +10,7 @@ import { retriesOf } from '../../analysis/calls/retries.ts';
 import { placeOfActivity } from '../../analysis/flows/flowTree.ts';
 import { packageOfStall } from '../../analysis/stalls/stallFrames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
+import { blockedArrivalOf } from '../../analysis/workload/blockedArrival.ts';
 import { outcomeLabel } from '../../layout/activityRows.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
@@ -103,9 +103,10 @@ function streamPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
 }
 
 function arrivalPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
-  const stall = stallBeforeRequest(trace, span);
-  if (stall < 0) return [];
-  const blocked = formatDuration(trace.spans.endNs.at(stall) - trace.spans.startNs.at(stall));
+  const arrival = blockedArrivalOf(trace, span);
+  if (arrival === null) return [];
+  const { stall, fromNs } = arrival;
+  const blocked = formatDuration(trace.spans.endNs.at(stall) - fromNs);
   const link: Phrase = { text: blocked, select: { kind: 'span', index: stall } };
   return translatePhrases(
     'The request was read right after the event loop had been blocked for {0}. Its client may have waited that much longer.',
