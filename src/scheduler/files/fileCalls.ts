@@ -27,7 +27,7 @@ export class FileCalls {
     for (const name of ['open', 'openFileHandle']) intercept(this.#files, name, (open, self, args) => this.#open(open, self, args));
     watchDatabases(internals, { onWritable: (path) => this.#changeFile(path, O_CREAT, 'native') });
     watchLocalStorage(internals, (path) => this.#changeFile(path, O_CREAT, 'native'));
-    watchAddonDatabases((path) => this.#changeFile(path, O_CREAT, 'native'));
+    watchAddonDatabases({ onWritable: (path) => this.#changeFile(path, O_CREAT, 'native') });
   }
 
   #watchContents(): void {

@@ -9,6 +9,7 @@ import { canCreateSockets, nameOfAddon } from '../../tracer/sources/addonFiles.t
 import { watchUnknownApis } from '../builtIns.ts';
 import type { Spawned } from '../children/passOn.ts';
 import { commandOf, environmentOf } from '../children/passOn.ts';
+import { watchAddonDatabases, watchDatabases } from '../files/databases.ts';
 import { FileLookup } from '../files/fileLookup.ts';
 import type { Internals } from '../internals.ts';
 import { type LogLimit, openLimitLog } from '../limitLog.ts';
@@ -55,13 +56,21 @@ export class ProgramGuard {
 
   /** It also applies before user code runs, because Node.js loads the static imports of a file first. */
   guardUnknownApis(internals: Internals): void {
-    watchUnknownApis(internals, (name) => {
-      if (this.#isAllowed(name)) return this.#logLimit('unknownApi', name);
+    watchUnknownApis(internals, (name) => this.#requireApi(name));
+  }
 
-      this.#logRefusal({ kind: 'api', name });
-      const message = `Trace Concurrency can't guard what the program does through ${name}. To use it, add --allow ${name}`;
-      throw Object.assign(new Error(message), { code: 'ERR_ACCESS_DENIED' });
-    });
+  guardDatabases(internals: Internals): void {
+    const listener = { onUnknown: (name: string) => this.#requireApi(name) };
+    watchDatabases(internals, listener);
+    watchAddonDatabases(listener);
+  }
+
+  #requireApi(name: string): void {
+    if (this.#isAllowed(name)) return this.#logLimit('unknownApi', name);
+
+    this.#logRefusal({ kind: 'api', name });
+    const message = `Trace Concurrency can't guard what the program does through ${name}. To use it, add --allow ${name}`;
+    throw Object.assign(new Error(message), { code: 'ERR_ACCESS_DENIED' });
   }
 
   #isAllowed(name: string): boolean {

@@ -79,6 +79,30 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
     expect([status, stderr]).toEqual([2, expect.stringContaining(`add --allow ${real}/data`)]);
   });
 
+  const inMemory = "const db = new (await import('node:sqlite')).DatabaseSync(':memory:'); const file = process.env.REAL + '/data';";
+
+  it.each([
+    `db.exec(\`SELECT ';'; /* first */ attach database '\${file}' AS a; CREATE TABLE IF NOT EXISTS a.t (x); DETACH a\`);`,
+    "db.prepare('ATTACH ? AS a').run(file);",
+    "db.prepare(`ATTACH 'file:' || :file || '?mode=rwc' AS a`).run({ file });",
+    'db.createTagStore().run`ATTACH ${file} AS a`;',
+    "db.prepare('VACUUM INTO ?').run(file);",
+  ])('asks before SQLite changes a real file again with %s', (source) => {
+    const { status, stderr, real } = explore(`${inMemory} ${source}`, ['--runs=2']);
+    expect([status, stderr]).toEqual([2, expect.stringContaining(`add --allow ${real}/data`)]);
+  });
+
+  it('does not let SQLite open a file whose name it computes', () => {
+    const { status, stderr, real } = explore(`${inMemory} db.prepare('VACUUM INTO trim(?)').run(file);`, ['--runs=2']);
+    expect([status, readFileSync(join(real, 'data'), 'utf8')]).toEqual([2, '']);
+    expect(stderr).toContain('add --allow sqlite-computed-path');
+  });
+
+  it('needs no consent to attach a database in memory, one in the copy, or one that is only read', () => {
+    const source = `${inMemory} for (const [at, name] of [':memory:', 'own.db', 'file:' + file + '?mode=ro'].entries()) db.prepare('ATTACH ? AS a' + at).run(name);`;
+    expect(explore(source, ['--runs=2'])).toMatchObject({ status: 0 });
+  });
+
   it('names the files that mkstemp leaves behind', () => {
     const { stdout, real } = explore("(await import('node:fs')).mkstempSync(process.env.REAL + '/part');", ['--runs=2']);
     expect(stdout).toContain(`real and shared by all runs: ${real}/partXXXXXX`);
