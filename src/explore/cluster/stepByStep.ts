@@ -68,6 +68,11 @@ export class StepByStep {
     return { nowMs: stage.nowMs, isOver: this.#simulation.isOver, pending, nodes };
   }
 
+  /** Without that, the user had no choice, and the run has tested nothing. */
+  get hasHeldMessage(): boolean {
+    return this.#count > 0;
+  }
+
   /** The present, in the time of the trace. */
   get traceMs(): number {
     return this.#simulation.coordinator.stage.nextTraceMs;

@@ -26,6 +26,8 @@ export interface ToldRun {
   /** The run that this one varies, or the one without its faults. */
   readonly other: string | null;
   readonly hasFailed: boolean;
+  /** Set for a run that was taken step by step, and in which no message was held. */
+  readonly isUnchecked?: boolean;
   /** One for each fault, and then one for the failure. */
   readonly sentences: readonly StorySentence[];
   readonly doubts: TriedFaults['doubts'];

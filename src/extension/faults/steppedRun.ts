@@ -64,9 +64,9 @@ export class SteppedRun {
     closing.dispose();
     timelines.find(this.trace)?.showSteps(null);
     if (report === null) throw await error;
-    const { file, failure, nowMs, trace, doubts = [] } = report;
+    const { file, failure, nowMs, trace, doubts = [], isUnchecked = false } = report;
     const sentences = failure === undefined ? [] : [{ text: { english: '{0}', values: [failure] }, atMs: nowMs, places: [] }];
-    return { schedule: file!, trace, other: null, hasFailed: failure !== undefined, sentences, doubts };
+    return { schedule: file!, trace, other: null, hasFailed: failure !== undefined, isUnchecked, sentences, doubts };
   }
 
   take(request: StepRequest): void {

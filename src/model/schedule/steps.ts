@@ -1,6 +1,6 @@
 // What `explore --step --json` reads and prints, one JSON value in each line.
 
-import type { TranslatableText } from '../texts/translatableText.ts';
+import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
 import type { NodeState } from '../trace/nodes.ts';
 
 /** `message`: the id of a pending one. `node`: an id or a name. `next` lets time pass until a message is sent. `heal` ends the faults of a node. */
@@ -53,4 +53,10 @@ export interface StepReport extends StepState {
   /** Only in the last report: the file of the schedule, and why its verdict means less than it seems to. */
   readonly file?: string;
   readonly doubts?: readonly TranslatableText[];
+  /** Only in the last report: set if the run has not failed and no message was held, so that it has no verdict. */
+  readonly isUnchecked?: true;
 }
+
+export const noHeldMessage: TranslatableText = translatableText(
+  'No message was held, so this run has no verdict. Messages of process.send and postMessage are delivered without a step.',
+);

@@ -280,7 +280,16 @@ it('a run that is taken step by step is judged at its end, or says that it was s
   const step = (input: string) =>
     cli(['explore', '--step', '--out=run.schedule.json', '--expect=one role=leader in the end', ...starts('peer.cjs', 'a')], input);
   const [stopped, ended] = [await step('quit'), await step('wait 1s')];
-  expect([stopped.code, stopped.stdout]).toEqual([0, expect.stringContaining('"one role=leader in the end" was not checked')]);
+  expect([stopped.code, stopped.stdout]).toEqual([2, expect.stringContaining('"one role=leader in the end" was not checked')]);
   expect([ended.code, ended.stdout]).toEqual([1, expect.stringMatching(/does not hold.*No node has ever had role=leader/s)]);
   expect((await cli(['replay', 'run.schedule.json'])).stderr).toContain('The same failure, in the same order');
+});
+
+it('a run that is taken step by step has no verdict if none of its messages was held', async () => {
+  const { cwd, cli } = project();
+  const source = `if (process.send) process.once('message', () => process.disconnect());
+else require('node:child_process').fork(__filename).send('stop');`;
+  writeFileSync(join(cwd, 'forks.cjs'), source);
+  const { code, stdout } = await cli(['explore', '--step', '--out=run.schedule.json', 'forks.cjs'], 'wait 1s');
+  expect([code, stdout]).toEqual([2, expect.stringContaining('No message was held, so this run has no verdict.')]);
 });

@@ -94,6 +94,13 @@ it('a sentence links its time and its lines, and its names are no HTML', () => {
   expect(renderResult(paragraphs, { linksIn })).toMatch(/At <a [^>]*>120 ms<\/a>, &#60;b&#62; \(<a [^>]*>store.ts:41<\/a>\)/);
 });
 
+it('a stepped run that has held no message is no pass', () => {
+  const run = { schedule: 's', trace: null, other: null, hasFailed: false, isUnchecked: true, sentences: [], doubts: [] };
+  const page = renderResult(runParagraphs(run));
+  expect(page).toContain('has no verdict');
+  expect(page).not.toContain('does not fail');
+});
+
 it('a pass is green only without a doubt', () => {
   const pagesWith = (doubts: readonly ReturnType<typeof translatableText>[]) => {
     const tried = {

@@ -9,7 +9,7 @@ import { prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { runFolderOf } from '../../../host/traces/traceOnDisk.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
-import type { StepAction, StepReport, StepState } from '../../../model/schedule/steps.ts';
+import { noHeldMessage, type StepAction, type StepReport, type StepState } from '../../../model/schedule/steps.ts';
 import { parseDuration } from '../../../model/texts/quantities.ts';
 import { formatDuration } from '../../../text/format.ts';
 import { translateText } from '../../../text/translate.ts';
@@ -29,7 +29,7 @@ export async function stepCluster(
   request: Omit<BreakRequest, 'kinds' | 'onProgress'>,
   { preload, scheduler }: Installation,
   isJson: boolean,
-): Promise<{ readonly hasFailed: boolean; readonly hasDoubt: boolean }> {
+): Promise<{ readonly hasFailed: boolean; readonly hasDoubt: boolean; readonly isUnchecked: boolean }> {
   const path = prepareOutputPath('schedule', request.cwd, request.out, 'steps');
   const trace = `${path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path}.ctrace`;
   const session = await Session.following({ ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs }, request.rules);
@@ -51,6 +51,7 @@ export async function stepCluster(
   const input = createInterface({ input: process.stdin, signal: request.signal });
   const lines = input[Symbol.asyncIterator]();
   let state: StepState | undefined;
+  let hasHeldMessage = false;
   try {
     const run = await session.cluster.run({ trace, isExplained: true }, async (machine): Promise<ClusterRun> => {
       const steps = new StepByStep(new Simulation(machine, setup), session.nameOf);
@@ -70,7 +71,7 @@ export async function stepCluster(
         }
       };
       await unlessCanceled(converse(), request.signal);
-      ({ state } = steps);
+      ({ state, hasHeldMessage } = steps);
       return steps.finish();
     });
     session.requireKnownNames(run);
@@ -78,8 +79,17 @@ export async function stepCluster(
     session.save(path, run, { ...request.rules, untilMs: run.endMs + (state!.isOver ? 1 : 0) }, session.tell(run, trace));
     const failure = run.failure && translateText(tellFailure(run, distinctNames(run.nodes, session.nameOf)).text);
     const doubts = [...doubtsOf(request.checks, run), ...session.cluster.limits.doubts];
-    print({ ...state!, isOver: true, trace, file: path, doubts, ...(failure !== null && { failure }) });
-    return { hasFailed: failure !== null, hasDoubt: doubts.length > 0 };
+    const isUnchecked = failure === null && !hasHeldMessage;
+    print({
+      ...state!,
+      isOver: true,
+      trace,
+      file: path,
+      doubts,
+      ...(failure !== null && { failure }),
+      ...(isUnchecked && { isUnchecked }),
+    });
+    return { hasFailed: failure !== null, hasDoubt: doubts.length > 0, isUnchecked };
   } finally {
     input.close();
     await session.cluster.dispose();
@@ -97,11 +107,12 @@ function parseAction(line: string): StepAction | null {
   return kind === 'crash' || kind === 'power' || kind === 'pause' || kind === 'partition' || kind === 'heal' ? { kind, node: rest } : null;
 }
 
-function textOf({ nowMs, nodes, pending, problem, failure, file, trace, doubts = [] }: StepReport): string {
+function textOf({ nowMs, nodes, pending, problem, failure, file, trace, doubts = [], isUnchecked }: StepReport): string {
   if (problem !== undefined) return printable(`Not done: ${problem}.`);
   if (file !== undefined) {
     const lines = [
       failure ?? `The run has ended at ${formatDuration(nowMs * 1e6)}.`,
+      ...(isUnchecked ? [translateText(noHeldMessage)] : []),
       ...doubts.map((doubt) => translateText(doubt)),
       `  Replay it: trace-concurrency replay ${quoteForShell(showPath(file))}`,
     ];

@@ -30,7 +30,8 @@ Actions
 It takes the options that "explore --faults --help" describes itself, and
 --seed, --allow, --in-place, --out, --variables, --json and --node. It takes no
 others, such as --runs.
-Exits with code 1 if the run failed, and with 0 if it did not.
+Exits with code 1 if the run failed, with 2 if it held no message, and
+otherwise with 0.
 `;
 
 export const stepMode: Subcommand = {
@@ -43,8 +44,9 @@ export const stepMode: Subcommand = {
     const checks = await prepareChecks(parsed, { ...request, ...installation, signal });
     if (checks === null) return;
 
-    const { hasFailed, hasDoubt } = await stepCluster({ ...request, checks, signal }, installation, parsed.flags.has('json'));
+    const { hasFailed, hasDoubt, isUnchecked } = await stepCluster({ ...request, checks, signal }, installation, parsed.flags.has('json'));
     if (hasFailed || (hasDoubt && readFailOn(parsed).includes('doubt'))) process.exitCode = exitCodes.commandFailed;
+    else if (isUnchecked) process.exitCode = exitCodes.nothingChecked;
     exitAfterOutput();
   },
 };
