@@ -26,7 +26,7 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
   const groups = Map.groupBy(report.routes, ({ verdict, reasonCode }) => reasonCode ?? verdict);
   const list = (key: string, text: string): Paragraph => {
     const routes = groups.get(key as RouteVerdict['verdict']) ?? [];
-    return routes.length === 0 ? [] : [{ text }, ...routes.map(({ name }): Line => ({ text: name, kind: 'item' }))];
+    return routes.length === 0 ? [] : [{ text }, ...routes.flatMap(routeLines)];
   };
   return [
     list('race', t('With a race:')),
@@ -36,4 +36,9 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
     [...realActionLines(report, t('The duplicated writes are not undone.')), ...report.missing.map((text) => ({ text }))],
     [{ text: t('Requests were repeated, so the results of tests mean nothing in this run.') }],
   ];
+}
+
+function routeLines({ name, repeats = [] }: RouteVerdict): readonly Line[] {
+  const ofEffects = repeats.map(({ message, place }): Line => ({ text: t('{0} repeated {1}', name, message), place, kind: 'item' }));
+  return [{ text: name, kind: 'item' }, ...ofEffects];
 }

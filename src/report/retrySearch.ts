@@ -52,14 +52,14 @@ function passedLines({ name, repeats, injections = 0 }: JobVerdict): Paragraph {
     injections === 1
       ? t('{0} had no failure after 1 injection.', name)
       : t('{0} had no failure after {1} injections.', name, formatCount(injections));
-  if (repeats.length === 0) return [{ text: `${result} ${t('No recorded effect took place twice.')}` }];
+  if (repeats.length === 0) return [{ text: result }];
   const text = `${result} ${t('These effects took place twice, which only your assertions can judge:')}`;
   return [{ text }, ...repeats.map((sentence) => lineOf(sentence, 'item'))];
 }
 
 function undisturbedLines({ undisturbed = [] }: JobVerdict): Paragraph {
   if (undisturbed.length === 0) return [];
-  return [{ text: t('The search could not make these effects lose their response:') }, ...undisturbed.map((each) => lineOf(each, 'item'))];
+  return [{ text: t('The search could not end an attempt after these effects:') }, ...undisturbed.map((each) => lineOf(each, 'item'))];
 }
 
 function uncheckedLines(jobs: readonly JobVerdict[]): Paragraph {

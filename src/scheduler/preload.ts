@@ -117,7 +117,7 @@ function prepareThread(watched: WatchedThread, user: UserCode, servers: WatchedS
   const { folders, guard } = contract;
   if (isInTool) watchTool(internals, { ...inheritance, folder, folders, guard, isTestRunner: runsTests(project) }, () => user.isStarted);
   if (isInTool && contract.keepsRunner) keepRunner(folder);
-  if (contract.mode === 'duplicate') startDuplicating(internals);
+  if (contract.mode === 'duplicate') startDuplicating(watched);
   if (contract.retries !== undefined) startInjecting(watched, contract.retries);
 
   const thread: Thread | undefined = isScheduled ? { ...watched, parent, servers, clocks: new Clocks(internals) } : undefined;
@@ -130,6 +130,7 @@ function prepareThread(watched: WatchedThread, user: UserCode, servers: WatchedS
   const watchesScripts = isInTool || contract.usesSourceMaps;
   let hasUserCode = false;
   programs.guardAddons(() => hasUserCode || !watchesScripts);
+  programs.guardDatabases(internals);
   if (!isInTool) programs.guardUnknownApis(internals);
   const onScript = (path: string): void => {
     if (hasUserCode || !isEntryToUserCode(path)) return;

@@ -1,10 +1,10 @@
-// Finds the lines of the user behind a command, an outgoing call or a send, and the one that tells it from the others.
+// Finds the lines of the user behind a command, an outgoing call or another effect, and the one that tells it from the others.
 //
 //     const one = (sql) => await db.query(sql);      has sent all statements, so it names none
 //     await one('UPDATE users …');                   the line of this statement
 
 import { entryOf } from '../../model/entryOf.ts';
-import type { Send } from '../../model/trace/handoffs.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -29,7 +29,7 @@ export function linesOfSpan(trace: Trace, span: SpanIndex): Lines {
   return distinct(trace, [command.source, call.returnedAt ?? 0, ...callers]);
 }
 
-export function linesOfSend(trace: Trace, { fact }: Send): Lines {
+export function linesOfFact(trace: Trace, fact: Pick<Observation, 'source' | 'task' | 'timeNs'>): Lines {
   return distinct(trace, [fact.source, ...linesAbove(trace, fact.task, fact.timeNs)]);
 }
 

@@ -1,18 +1,23 @@
 // Lists what an attempt of a job has done to the outside.
 //
-// An **action** is a write to a database, a call of HTTP that may write, or a job that is added. It is an **effect** if it has taken
-// place: the write has changed a row and was committed, the call has got a status below 400, or the queue has accepted the job as new.
+// An **action** is whatever leaves the process and is not known to only read: a command of a database, a call of HTTP, a job that is added,
+// and under `explore --retry` also a write to another socket, a change of a file or a child process. It is an **effect** if it has taken
+// place: the command may have changed a row and was committed, the call has got a status below 400, or the queue has accepted the job as
+// new. The others have no response that says so, and always count.
 
 import { entryOf } from '../../model/entryOf.ts';
+import type { Observation } from '../../model/facts/observations.ts';
+import { describeOutsideEffect } from '../../model/schedule/outsideEffects.ts';
 import { safeMethods } from '../../model/schedule/trials.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
-import { hasInnerWrite } from '../../model/trace/commandContent.ts';
+import { findStoredFunction, mayChangeData } from '../../model/trace/commandEffects.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { Send } from '../../model/trace/handoffs.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { callStartedAt } from '../activities/callStarts.ts';
+import { spanOfFact } from '../activities/taskActivities.ts';
 import { commandOfSpan, endedAt, nameOf } from '../attribution/commandFacts.ts';
 import { sendsOfActivity } from '../attribution/handoffs.ts';
 import { workByOwner } from '../attribution/remoteWork.ts';
@@ -20,7 +25,7 @@ import { accessesByCommand, hasWritten } from '../databases/rowAccesses.ts';
 import { sessionsOf } from '../databases/sessions/sessions.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Lines, linesOfSend, linesOfSpan, shapeOfSpan, textOfLine } from './effectLines.ts';
+import { type Lines, linesOfFact, linesOfSpan, shapeOfSpan, textOfLine } from './effectLines.ts';
 
 export interface Action {
   /** `UPDATE customer`, `POST example.com/charges` */
@@ -30,7 +35,7 @@ export interface Action {
   /** The shape with the lines. All statements of a program can have the line of one helper. */
   readonly key: string;
   readonly lines: Lines;
-  /** −1 for a job. */
+  /** −1 unless it is a command or a call of HTTP. */
   readonly span: SpanIndex;
   readonly command?: Command;
   readonly isEffect: boolean;
@@ -49,7 +54,8 @@ export function actionsOf(trace: Trace, attempt: SpanIndex): readonly Action[] {
     // A queue stores the job with a command of its own.
     const linesOfJobs = new Set(jobs.flatMap(({ lines }) => lines.slice(0, 1).map((line) => textOfLine(trace, line))));
     const own = others.filter(({ lines }) => lines.length === 0 || !linesOfJobs.has(textOfLine(trace, lines[0])));
-    return [...own, ...jobs].sort((a, b) => a.doneNs - b.doneNs || 0);
+    const outside = (outsideEffectsOf(trace).get(attempt) ?? []).map((fact) => actionOfFact(trace, fact));
+    return [...own, ...jobs, ...outside].sort((a, b) => a.doneNs - b.doneNs || 0);
   });
 }
 
@@ -66,16 +72,21 @@ function actionOfSpan(trace: Trace, span: SpanIndex): Action | undefined {
 type Facts = Pick<Action, 'name' | 'command' | 'isEffect' | 'doneNs'>;
 
 function factsOfCommand(trace: Trace, command: Command): Facts | undefined {
-  const shape = command.content?.shape ?? '';
-  if (command.role !== 'write' && !hasInnerWrite(shape)) return undefined;
+  if (!isChangingCommand(trace, command)) return undefined;
   const commit = sessionsOf(trace).get(command)?.commit ?? null;
   const doneNs = commit === null ? Infinity : endedAt(trace, commit);
   return { name: nameOfWrite(trace, command), command, isEffect: commit !== null && mayHaveChanged(trace, command), doneNs };
 }
 
+function isChangingCommand(trace: Trace, command: Command): boolean {
+  const { service, role, content } = command;
+  return mayChangeData({ service, role, verb: nameOf(trace, command).split(' ')[1] ?? '', shape: content?.shape });
+}
+
 function mayHaveChanged(trace: Trace, command: Command): boolean {
-  // A procedure reports no count, and neither does a command within `MULTI`.
-  if (command.role === 'other' || command.content?.count !== 0) return true;
+  // A procedure or a function reports no count of its changes, and neither does a command within `MULTI`.
+  const hasFunction = command.role === 'read' && findStoredFunction(withoutInserts(command)) !== undefined;
+  if (hasFunction || (command.role !== 'read' && command.role !== 'write') || command.content?.count !== 0) return true;
   return accessesByCommand(trace).get(command)?.some(hasWritten) === true;
 }
 
@@ -83,7 +94,25 @@ function nameOfWrite(trace: Trace, command: Command): string {
   // The verbs of Redis have no table beside them.
   if (command.service === 'Redis') return nameOf(trace, command);
   const name = nameOf(trace, command).slice(command.service.length + 1);
-  return command.role === 'read' ? `WITH … ${name}` : name;
+  if (command.role !== 'read') return name;
+  const called = findStoredFunction(withoutInserts(command));
+  if (called !== undefined) return `SELECT ${called}()`;
+  return /^\s*WITH\b/i.test(command.content?.shape ?? '') ? `WITH … ${name}` : name;
+}
+
+/** The columns of an insert, and those of its conflict, look like the arguments of a function. */
+function withoutInserts({ content }: Command): string {
+  return (content?.shape ?? '').replaceAll(/\b(?:INTO [^\s(]+|ON CONFLICT) ?\(/gi, '(');
+}
+
+const outsideEffectsOf = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'outsideEffect'), (fact) => spanOfFact(trace, fact)));
+
+function actionOfFact(trace: Trace, fact: Observation<'outsideEffect'>): Action {
+  const lines = linesOfFact(trace, fact);
+  // A port or the name of a file can differ between runs, so only the lines tell two such effects apart.
+  const { key } = identify(trace, fact.effect, lines);
+  const name = describeOutsideEffect({ kind: fact.effect, target: fact.target });
+  return { name, shape: key, key, lines, span: -1, isEffect: true, doneNs: fact.timeNs };
 }
 
 function factsOfCall(trace: Trace, span: SpanIndex): Facts | undefined {
@@ -116,7 +145,7 @@ function actionOfSend(trace: Trace, send: Send): Action {
   const isAccepted = settled !== undefined && settled.failure === '';
   return {
     name: translatableText('the adding of the job {0}', job),
-    ...identify(trace, `job ${job}`, linesOfSend(trace, send)),
+    ...identify(trace, `job ${job}`, linesOfFact(trace, send.fact)),
     span: -1,
     isEffect: isAccepted && !settled.isDuplicate,
     doneNs: isAccepted ? settled.timeNs : Infinity,

@@ -1,6 +1,6 @@
 // Reads from the trace of one run of `explore --retry` which jobs were chosen, and what was injected into them.
 
-import type { Injection } from '../../model/schedule/retries.ts';
+import type { Injection, InjectionStep } from '../../model/schedule/retries.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -21,7 +21,8 @@ export interface ChosenJob extends Omit<Injection, 'effect'> {
 
 export interface RecordedInjection extends Injection {
   readonly attempt: SpanIndex;
-  /** The action whose response was lost. Undefined if the job ran again after a success, or if the trace does not show the action. */
+  readonly step: InjectionStep;
+  /** The action after which the attempt was ended. Undefined if the job ran again after a success, or if the trace does not show the action. */
   readonly lost: Action | undefined;
 }
 
@@ -31,15 +32,16 @@ export const onlyRetriesNote = 'Errors were injected into jobs, so only repeated
 export const chosenJobsOf: (trace: Trace) => readonly ChosenJob[] = oncePerTrace((trace) => {
   const steps = observationsOf(trace, 'injectionStep').filter((step) => spanOfFact(trace, step) >= 0);
   const byAttempt = Map.groupBy(steps, (step) => spanOfFact(trace, step));
-  const chosen = steps.filter(({ step }) => step === 'chosen' || step === 'onlyOnce').sort((a, b) => a.timeNs - b.timeNs);
+  const chosen = steps.filter(({ step }) => !isInjection(step)).sort((a, b) => a.timeNs - b.timeNs);
   return chosen.map((choice) => {
     const first = spanOfFact(trace, choice);
     const identity = { job: trace.strings[trace.spans.name[first]], test: choice.test };
     const attempts = attemptsAround(trace, first);
     const injections = attempts.flatMap((span) =>
       (byAttempt.get(span) ?? []).flatMap(({ step, effect, timeNs }) => {
-        const lost = step === 'lost' ? actionsOf(trace, span).findLast(({ doneNs }) => doneNs <= timeNs) : undefined;
-        return step === 'lost' || step === 'again' ? [{ ...identity, effect, attempt: span, lost }] : [];
+        if (!isInjection(step)) return [];
+        const lost = step === 'again' ? undefined : actionsOf(trace, span).findLast(({ doneNs }) => doneNs <= timeNs);
+        return [{ ...identity, effect, attempt: span, step, lost }];
       }),
     );
     // Only the sender knows the limit of a job in pg-boss.
@@ -49,12 +51,19 @@ export const chosenJobsOf: (trace: Trace) => readonly ChosenJob[] = oncePerTrace
 });
 
 export function hasInjections(trace: Trace): boolean {
-  return observationsOf(trace, 'injectionStep').some(({ step }) => step === 'lost' || step === 'again');
+  return observationsOf(trace, 'injectionStep').some(({ step }) => isInjection(step));
+}
+
+function isInjection(step: InjectionStep): boolean {
+  return step !== 'chosen' && step !== 'onlyOnce';
 }
 
 /** The first sentence on an injection. */
-export function describeInjection({ job, effect, lost }: RecordedInjection): TranslatableText {
+export function describeInjection({ job, effect, step, lost }: RecordedInjection): TranslatableText {
   if (effect === '') return translatableText('The job {0} succeeded, but its queue did not get that result.', job);
+  const name = lost?.name ?? translatableText('a write');
+  if (step === 'stalled') return translatableText('The job {0} stalled after {1}, which had taken effect.', job, name);
+  if (step === 'failed') return translatableText('The job {0} got an error after {1}, which had taken effect.', job, name);
   if (lost === undefined) return translatableText('The job {0} lost the response to a write.', job);
   const isInTransaction = lost.command?.isInTransaction === true;
   return isInTransaction

@@ -1,4 +1,4 @@
-// Tells which effects of one kind of job the sweeps of `explore --retry` have reached, and which have lost their response.
+// Tells which effects of one kind of job the sweeps of `explore --retry` have reached, and after which they have ended an attempt.
 
 import type { Trace } from '../../model/trace/trace.ts';
 import { type Action, effectsOf } from './effects.ts';
@@ -13,7 +13,7 @@ export function jobsOfKind(trace: Trace, kind: string): readonly ChosenJob[] {
   return chosenJobsOf(trace).filter(({ job }) => job === kind);
 }
 
-/** An attempt loses one response. If the handler swallows that error and completes its work, no attempt gets to the later effects. */
+/** An attempt gets one injection. If the handler swallows that error and completes its work, no attempt gets to the later effects. */
 export function hasUnreachedEffects(kind: string, undisturbed: Trace, sweeps: readonly Trace[]): boolean {
   const reached = new Set(sweeps.flatMap((trace) => jobsOfKind(trace, kind).flatMap((job) => reachedBy(trace, job).map(({ key }) => key))));
   return effectsOfKind(undisturbed, kind).some(({ effect }) => !reached.has(effect.key));

@@ -13,6 +13,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { callerOf } from '../services/transactions.ts';
 import { macrotaskOf } from '../steps/queues.ts';
 import { isCalled, laterChangesOf } from './copyAccesses.ts';
+import { findDoubledEffects, httpGroup } from './copyEffects.ts';
 import { findHarm, type Harm, isFailure, isIdempotent, isRefusedOnlyLater } from './findHarm.ts';
 import { type Copy, copiesOf, rivalOf, type Trial, trialsOf, twinOf } from './trials.ts';
 
@@ -54,7 +55,7 @@ function doubtSameness(trace: Trace, trial: Trial): UncheckedReason | undefined 
   if (hasUnknownStatement(trace, trial)) return 'unknownStatement';
   if (hasLaterWork(trace, trial)) return 'lateWork';
   if (atOnce.every(({ changes }) => changes.length === 0)) return isRefusedOnlyLater(trial) ? 'unexplained' : 'noChange';
-  if (hasCalledTwice(trial)) return 'calledTwice';
+  if (findDoubledEffects(trial).length > 0) return 'calledTwice';
   if (atOnce.some((copy) => mayMissNewRow(trace, copy, rivalOf(trial, copy)))) return 'missedRow';
 
   const repetitionNs = trace.spans.startNs.at(repetition.requests[0]);
@@ -74,8 +75,9 @@ function hasLaterWork(trace: Trace, trial: Trial): boolean {
   );
 }
 
-function hasCalledTwice({ first, second, repetition }: Trial): boolean {
-  return Math.min(first.callCount, second.callCount) > repetition.callCount;
+/** Another effect proves no harm, because it can be a line of a log or a metric. */
+function hasCalledTwice(trial: Trial): boolean {
+  return findDoubledEffects(trial).some(({ group }) => group === httpGroup);
 }
 
 /**

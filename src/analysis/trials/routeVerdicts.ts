@@ -111,6 +111,6 @@ function routesOf(trace: Trace, { evidence }: Finding): readonly string[] {
 }
 
 /** The name of a request, and those of the operations of its batch. */
-function namesOf(trace: Trace, request: SpanIndex): readonly string[] {
+export function namesOf(trace: Trace, request: SpanIndex): readonly string[] {
   return [request, ...requestedOperationsOf(trace, request)].map((span) => trace.strings[trace.spans.name[span]]);
 }

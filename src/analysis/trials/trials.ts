@@ -12,6 +12,7 @@ import { hasChanged, hasWritten, type RowAccess } from '../databases/rowAccesses
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { findCopyAccesses, statementOf } from './copyAccesses.ts';
+import { type CopyEffect, listCopyEffects } from './copyEffects.ts';
 
 export interface Copy {
   /** Its own request first, and then those that it has sent to other servers of the run. Empty if it has no record. */
@@ -24,8 +25,8 @@ export interface Copy {
   readonly accesses: readonly RowAccess[];
   /** Those of them that have had an effect. */
   readonly changes: readonly RowAccess[];
-  /** How many requests that may write it has sent. */
-  readonly callCount: number;
+  /** What else it has done to the outside. */
+  readonly effects: readonly CopyEffect[];
 }
 
 export interface Trial extends Readonly<Record<CopyName, Copy>> {
@@ -75,7 +76,11 @@ function readTrial(trace: Trace, steps: readonly Step[]): Trial {
     sentStatus: requests[at].length === 0 ? 0 : trace.spans.status[requests[at][0]],
     accesses: byCopy[at],
     changes: byCopy[at].filter(hasEffect).slice(0, maxChanges),
-    callCount: stepsOf(name, 'called').length,
+    effects: listCopyEffects(
+      trace,
+      steps.filter(({ copy }) => copy === name),
+      requests[at],
+    ),
   }));
   return { first, second, repetition, steps: new Set(steps.map(({ step }) => step)), threads, startNs, endNs, presumed };
 }

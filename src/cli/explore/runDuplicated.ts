@@ -1,19 +1,24 @@
 // Runs a command once with copies of its requests, and judges the trace.
 
 import { existsSync } from 'node:fs';
+import { ownLineOf } from '../../analysis/attempts/effectLines.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
-import { judgeRoutes } from '../../analysis/trials/routeVerdicts.ts';
-import { onlyRacesNote } from '../../analysis/trials/trials.ts';
+import { findDoubledEffects } from '../../analysis/trials/copyEffects.ts';
+import { judgeRoutes, namesOf } from '../../analysis/trials/routeVerdicts.ts';
+import { onlyRacesNote, trialsOf } from '../../analysis/trials/trials.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveTrace } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
+import type { DuplicationReport, RouteVerdict } from '../../model/schedule/duplicationReport.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { forAudience } from '../../model/texts/audience.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { translateText } from '../../text/translate.ts';
 import { createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
@@ -53,7 +58,7 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
 function judge(path: string, run: ScheduledRun | null, command: ScheduledCommand, request: DuplicationRequest): DuplicationResult {
   const recorded = readRecordedRun(path);
   const trace = replayRun(path, endOfRun(recorded, maxLoadedRecords));
-  const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace));
+  const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace)).map((route) => withRepeats(trace, route));
   if (routes.length === 0 && run !== null && command.refused.length === 0) {
     const problem = `expected the command to start an HTTP server in Node.js that gets a request through a socket, which app.inject() does not use, but it ended (${run.ended}) without one`;
     const hasFailedInCopy = run.ended !== 0 && !request.isInPlace;
@@ -76,6 +81,17 @@ function judge(path: string, run: ScheduledRun | null, command: ScheduledCommand
     isCanceled: run === null,
     trace: path,
   };
+}
+
+function withRepeats(trace: Trace, route: RouteVerdict): RouteVerdict {
+  const trials = trialsOf(trace).filter(
+    ({ first }) => first.requests.length > 0 && namesOf(trace, first.requests[0]!).includes(route.name),
+  );
+  const sentences = trials
+    .flatMap(findDoubledEffects)
+    .map(({ name, lines }) => ({ message: translateText(translatableText('{0}', name)), place: ownLineOf(trace, lines) }));
+  const repeats = [...new Map(sentences.map((sentence) => [JSON.stringify(sentence), sentence])).values()];
+  return repeats.length === 0 ? route : { ...route, repeats };
 }
 
 function isRace({ rule, severity }: Pick<Finding, 'rule' | 'severity'>): boolean {

@@ -17,6 +17,7 @@ import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import { bridgeSides, fileModes, holderKinds, snapshotOutcomes, stageStates, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
 import { codeOwners, tracerWorks } from '../kinds/timeKinds.ts';
 import { tracerLimits } from '../kinds/tracerLimits.ts';
+import { outsideEffectKinds } from '../schedule/outsideEffects.ts';
 import { injectionSteps } from '../schedule/retries.ts';
 import { copyNames, trialSteps } from '../schedule/trials.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
@@ -551,7 +552,7 @@ const rows = {
   addonWithSockets: { name: 'text' },
   /** The response of HTTP or gRPC that this thread has sent at `sentNs` has no content. */
   emptyAnswer: { sentNs: 'time' },
-  /** See `TrialMessage`. `requestNs`: the arrival of its request, or 0. `route`: only if that request has no activity. */
+  /** See `TrialMessage`. `requestNs`: the arrival of its request, or 0. `route`: only if that request has no activity, or the target of an effect. */
   trialStep: {
     step: trialSteps as typeof trialSteps,
     trial: 'text',
@@ -725,6 +726,8 @@ const rows = {
   injectionStep: { step: injectionSteps as typeof injectionSteps, activity: 'number', test: 'text', effect: 'text' },
   /** The site has used a variable, a field or an entry of a map. `place` identifies that within the thread. Repeated uses can be missing. */
   fieldUsed: { place: 'number', isWrite: 'flag' },
+  /** Under `explore --retry`, an attempt of a job is about to have an effect that is no command and no call of HTTP. */
+  outsideEffect: { activity: 'number', effect: outsideEffectKinds as typeof outsideEffectKinds, target: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

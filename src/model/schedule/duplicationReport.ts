@@ -2,6 +2,7 @@
 
 import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
 import type { GuardedRuns } from './guardedRuns.ts';
+import type { PlacedSentence } from './retryReport.ts';
 
 interface Reason {
   readonly text: string;
@@ -72,7 +73,9 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
     ),
   ),
   calledTwice: sign(
-    translatableText('Two concurrent requests both called another server, but a later one did not. Check whether that does harm.'),
+    translatableText(
+      'Two concurrent requests both had an effect, such as a call or a write to a file, but a later one did not. Check whether that does harm.',
+    ),
   ),
   acceptedTwice: sign(
     translatableText(
@@ -114,6 +117,8 @@ export interface RouteVerdict {
   /** Both are set if it was not checked. */
   readonly reason?: string;
   readonly reasonCode?: UncheckedReason;
+  /** The effects besides changes of rows that both concurrent requests had, but not the later one. It is absent if there are none. */
+  readonly repeats?: readonly PlacedSentence[];
 }
 
 export interface DuplicationReport extends GuardedRuns {

@@ -32,7 +32,7 @@ export const uncheckedJobs: Readonly<Record<UncheckedJob, TranslatableText>> = {
   unconfirmed: translatableText('The command failed after an immediate retry, but not in the same way after the retry of the library.'),
   timeout: translatableText('A test or the command timed out after an injection, so no assertion says whether the result was wrong.'),
   noChange: translatableText(
-    'The command failed after an injection, but no recorded write, call or added job was repeated or skipped. A test may count the calls of a mock.',
+    'The command failed after an injection, but no recorded effect was repeated or skipped. A test may count the calls of a mock.',
   ),
   onlyTogether: translatableText('The command failed with all injections together, but with none of them alone.'),
   notRepeated: translatableText(
@@ -58,7 +58,7 @@ export interface JobVerdict {
   readonly reasonCode?: UncheckedJob;
   /** If it had no failure: how many injections it got. */
   readonly injections?: number;
-  /** If it had no failure: the effects that have not lost their response. */
+  /** If it had no failure: the effects after which no attempt was ended. */
   readonly undisturbed?: readonly PlacedSentence[];
   /** The effects that its attempts have repeated. */
   readonly repeats: readonly PlacedSentence[];

@@ -3,6 +3,8 @@
 // A trial is what happens to one request that may write. The server gets three copies in its place: `first` and `second` at once, and
 // the `repetition` when both have ended. The scheduler publishes each step of a trial, and the tracer records it.
 
+import type { OutsideEffect } from './outsideEffects.ts';
+
 /** The position is the code in files, so only append. The same holds for the steps. */
 export const copyNames = ['first', 'second', 'repetition'] as const;
 export type CopyName = (typeof copyNames)[number];
@@ -15,6 +17,7 @@ export type CopyName = (typeof copyNames)[number];
  * - `waited`: while a write was held, the other copy has not gone on.
  * - `completed`: all copies are answered.
  * - `query`: its body asks only for queries of GraphQL, so it was sent once.
+ * - `socket`, `file`, `program`: a copy has an effect of that kind.
  * - The others say why a request was not copied, or why its trial was given up.
  */
 export const trialSteps = [
@@ -33,6 +36,9 @@ export const trialSteps = [
   'crashed',
   'aborted',
   'query',
+  'socket',
+  'file',
+  'program',
 ] as const;
 export type TrialStep = (typeof trialSteps)[number];
 
@@ -51,6 +57,7 @@ export interface TrialMessage {
   readonly response?: object;
   /** Of a request with HTTP/2, which has no activity in the trace. */
   readonly target?: { readonly method: string; readonly url: string };
+  readonly effect?: OutsideEffect;
 }
 
 /** RFC 9110, section 9.2.1, and the registry of methods. */

@@ -26,13 +26,6 @@ export function choosesRows(name: string): boolean {
   return name.includes('.') || name[0] === '@' || settingsForRows.has(name);
 }
 
-const innerWrite = /^\s*(?:CALL|DO)\b|^\s*WITH\b.*\(\s*(?:INSERT|UPDATE|DELETE|MERGE)\b/is;
-
-/** Whether a statement of SQL can write although its verb does not say so: it calls a procedure, or has a write within `WITH`. */
-export function hasInnerWrite(shape: string): boolean {
-  return innerWrite.test(shape);
-}
-
 export interface CommandContent {
   /** `$1` stands for the first of the `inputs`. Empty if the statement was too long, or could not be read safely. */
   readonly shape: string;

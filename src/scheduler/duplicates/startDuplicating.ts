@@ -5,14 +5,16 @@ import { Server as NetServer, type Socket } from 'node:net';
 import { safeMethods } from '../../model/schedule/trials.ts';
 import { substitute } from '../../tracer/base/patch.ts';
 import { observeReads } from '../../tracer/sources/socketReads.ts';
-import type { Internals } from '../internals.ts';
 import { HeldWrites } from '../servers/heldWrites.ts';
+import type { WatchedThread } from '../watchProgram.ts';
 import { markOutgoingRequests, publish } from './copyContext.ts';
+import { publishEffectsOfCopies } from './copyEffects.ts';
 import { Meeting } from './meeting.ts';
 import { Reception } from './reception.ts';
 import { captureHttpClient } from './sentCopy.ts';
 
-export function startDuplicating(internals: Internals): void {
+export function startDuplicating(thread: WatchedThread): void {
+  const { internals } = thread;
   captureHttpClient();
   const meeting = new Meeting();
   const socketOf = (handle: object): (Socket & { readonly server?: object | null }) | undefined =>
@@ -27,6 +29,7 @@ export function startDuplicating(internals: Internals): void {
 
   const reception = new Reception(meeting);
   markOutgoingRequests((trial) => reception.isRunning(trial));
+  publishEffectsOfCopies(thread, (trial) => reception.isRunning(trial));
   process.on('uncaughtExceptionMonitor', () => reception.noteCrash());
   substitute(
     NetServer.prototype,

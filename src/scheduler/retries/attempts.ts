@@ -1,67 +1,126 @@
-// Runs one attempt of a job, in which at most one effect loses its response.
+// Runs the attempts of jobs, and shows each one its effects, the results of its operations, and the places where its code continues.
 //
-// The bytes stay as they are, because a client would reconnect and send its command again. Instead, the first code of the user that the
+// A response keeps its bytes, because a client would reconnect and send its command again. Instead, the first code of the user that the
 // response reaches gets an error: an `await`, or a reaction, such as those of `catch` and `Promise.allSettled`. That code must run in the
-// turn of the response, so a timer never fails. If a package sends a further command first, the response to that one takes its place.
+// turn of the response, so a timer never fails.
 
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { hashText } from '../../model/schedule/random.ts';
-import type { ResponseListener } from '../../model/schedule/retries.ts';
+import { AsyncLocalStorage, createHook } from 'node:async_hooks';
+import { type OutsideEffectKind, outsideEffectKinds } from '../../model/schedule/outsideEffects.ts';
+import type { InjectableJob, ResponseListener } from '../../model/schedule/retries.ts';
 import { intercept } from '../../tracer/base/patch.ts';
+import type { NodeSocket, UnderstoodProtocol } from '../effects/socketWrites.ts';
+import type { EffectListener, NoticedEffect } from '../effects/watchEffects.ts';
 import type { Sites } from '../sites.ts';
+import { Attempt, type EndDecision, type Lines } from './attempt.ts';
+import { planFailure } from './failingCommands.ts';
+import { createError, errorSources } from './injectedErrors.ts';
 
-/** Decides whether the effect with this hash loses its response. */
-export type LossDecision = (effect: string) => boolean;
+export type AttemptResult = (PromiseSettledResult<unknown> | { readonly status: 'stalled' }) & { readonly isInterrupted: boolean };
 
-export type AttemptResult = PromiseSettledResult<unknown> & { readonly hasLost: boolean };
+const { then: realThen } = Promise.prototype;
+const kindsOfResources = new Map(outsideEffectKinds.flatMap((kind) => errorSources[kind].resources.map((type) => [type, kind])));
 
-interface Effect {
-  readonly name: string;
-  /** Whether it has reached code of the user. */
-  isSeen: boolean;
-}
-
-interface Attempt {
-  /** Undefined once it has lost a response, or has ended. */
-  mustLose: LossDecision | undefined;
-  hasLost: boolean;
-  /** The one whose response has arrived in this turn. */
-  effect: Effect | undefined;
-}
-
-// A test can replace it with a fake timer.
-const realSetImmediate = setImmediate;
-
-export function createLostResponse(): Error {
-  return Object.assign(new Error('read ECONNRESET: the search for retries has dropped this response'), { code: 'ECONNRESET' });
-}
-
-export class Attempts {
+export class Attempts implements EffectListener {
   readonly #context = new AsyncLocalStorage<Attempt>();
   readonly #sites: Sites;
   readonly #patched = new WeakSet<PromiseConstructor>();
+  /** By async id: the resources that a disturbed attempt has created or has written to. */
+  readonly #resources = new Map<number, { readonly attempt: Attempt; readonly kind: OutsideEffectKind }>();
+  readonly #findLines = (): Lines => this.#sites.findUserLines();
+  #isInSynchronousCall = false;
 
+  /** Create it before the program loads, because a module can keep a function of `node:fs`. */
   constructor(sites: Sites) {
     this.#sites = sites;
+    for (const kind of outsideEffectKinds) this.#watchSynchronousCalls(kind);
   }
 
-  async run(callHandler: () => Promise<unknown>, mustLose: LossDecision): Promise<AttemptResult> {
-    const attempt: Attempt = { mustLose, hasLost: false, effect: undefined };
-    const [result] = await Promise.allSettled([this.#context.run(attempt, callHandler)]);
-    attempt.mustLose = undefined;
-    return { ...result, hasLost: attempt.hasLost };
+  /** Only records the effects of the job. */
+  follow({ callUndisturbed }: InjectableJob): unknown {
+    const attempt = new Attempt(undefined, false);
+    return this.#context.run(attempt, callUndisturbed, (record) => (attempt.recordEffect = record));
   }
 
-  /** Lets the reactions that the user's code adds within an attempt get the error too. */
-  watchReactions(promiseClass: PromiseConstructor): void {
+  async run({ callHandler, retries }: InjectableJob, mustEnd: EndDecision): Promise<AttemptResult> {
+    const attempt = new Attempt(mustEnd, retries.stall !== undefined);
+    const stalled = new Promise<{ readonly status: 'stalled' }>((resolve) => (attempt.onStall = () => resolve({ status: 'stalled' })));
+    const called = this.#context.run(attempt, callHandler, (record) => (attempt.recordEffect = record));
+    const result = await Promise.race([stalled, Promise.allSettled([called]).then(([settled]) => settled)]);
+    attempt.end();
+    for (const [id, resource] of this.#resources) if (resource.attempt === attempt) this.#resources.delete(id);
+    return { ...result, isInterrupted: attempt.isInterrupted };
+  }
+
+  /** Call it before the first disturbed attempt of a job whose library has this class. */
+  prepare(promiseClass: PromiseConstructor): void {
     if (this.#patched.has(promiseClass)) return;
     this.#patched.add(promiseClass);
+    this.#watchReactions(promiseClass);
+    this.#results.enable();
+  }
+
+  isFollowed(): boolean {
+    return this.#context.getStore() !== undefined;
+  }
+
+  onEffect(effect: NoticedEffect): void {
+    const attempt = this.#context.getStore()!;
+    if (!attempt.addEffect(effect, this.#findLines) || !attempt.isDisturbed) return;
+    // A pool may have opened the connection earlier.
+    const handle = (effect.channel as Partial<NodeSocket>)._handle;
+    if (handle) this.#resources.set(handle.getAsyncId(), { attempt, kind: 'socket' });
+  }
+
+  onCommand(protocol: UnderstoodProtocol, socket: NodeSocket, readBytes: () => Buffer): Buffer | undefined {
+    const attempt = this.#context.getStore()!;
+    if (attempt.openWrite === undefined || socket.connecting) return undefined;
+    const failure = planFailure(protocol, readBytes(), socket);
+    return failure !== undefined && attempt.fail(this.#findLines) ? failure() : undefined;
+  }
+
+  expectResponse(): ResponseListener | undefined {
+    const attempt = this.#context.getStore();
+    return attempt?.isDisturbed ? attempt.expectResponse() : undefined;
+  }
+
+  suspend(awaited: unknown): unknown {
+    const attempt = this.#context.getStore();
+    if (!attempt?.mayStall) return awaited;
+    const lines = this.#findLines();
+    const onValue = (value: unknown): unknown => (attempt.stall(lines) ? never() : value);
+    const onError = (error: unknown): unknown => (attempt.isStalled ? never() : Promise.reject(error));
+    return realThen.call(Promise.resolve(awaited), onValue, onError);
+  }
+
+  resume(): Error | undefined {
+    return this.#context.getStore()?.resume(this.#findLines);
+  }
+
+  recover(): void {
+    this.#context.getStore()?.recover();
+  }
+
+  readonly #results = createHook({
+    init: (id, type) => {
+      const kind = kindsOfResources.get(type);
+      const attempt = kind && this.#context.getStore();
+      if (attempt?.isDisturbed) this.#resources.set(id, { attempt, kind: kind! });
+    },
+    before: (id) => {
+      const resource = this.#resources.get(id);
+      resource?.attempt.addResult(resource.kind);
+    },
+  });
+
+  /** Lets the reactions that the user's code adds within an attempt be interrupted too. */
+  #watchReactions(promiseClass: PromiseConstructor): void {
     intercept(promiseClass.prototype, 'then', (then, promise, [onFulfilled, onRejected]) => {
       const attempt = this.#context.getStore();
-      const lines = attempt?.mustLose === undefined ? undefined : this.#sites.findLinesOfReaction();
+      const lines = attempt?.isDisturbed ? this.#sites.findLinesOfReaction() : undefined;
       if (lines === undefined) return Reflect.apply(then, promise, [onFulfilled, onRejected]);
       const react = (value: unknown): unknown => {
-        const error = see(attempt!, () => lines);
+        if (attempt!.stall(lines)) return never();
+        const error = attempt!.resume(() => lines);
         if (error === undefined) return typeof onFulfilled === 'function' ? onFulfilled(value) : value;
         if (typeof onRejected === 'function') return onRejected(error);
         throw error;
@@ -70,41 +129,31 @@ export class Attempts {
     });
   }
 
-  expectResponse(): ResponseListener | undefined {
-    const attempt = this.#context.getStore();
-    if (attempt?.mustLose === undefined) return undefined;
-    const earlier = attempt.effect;
-    let own: Effect | undefined;
-    return (name) => {
-      if (name !== undefined) own ??= { name, isSeen: false };
-      const effect = own ?? earlier;
-      if (effect === undefined || effect.isSeen) return;
-      attempt.effect = effect;
-      realSetImmediate(() => {
-        if (attempt.effect === effect) attempt.effect = undefined;
+  /** These functions call each other, and only the outermost one has completed its effect. */
+  #watchSynchronousCalls(kind: OutsideEffectKind): void {
+    const [module, names] = errorSources[kind].synchronous ?? ['', []];
+    for (const name of names)
+      intercept(process.getBuiltinModule(module)!, name, (call, self, args) => {
+        const attempt = this.#context.getStore();
+        if (!attempt?.isDisturbed || this.#isInSynchronousCall) return Reflect.apply(call, self, args);
+        const earlier = attempt.openWrite;
+        const result = this.#callSynchronously(() => Reflect.apply(call, self, args));
+        const hasOwnEffect = attempt.openWrite !== earlier;
+        if (hasOwnEffect && this.#sites.hasUserCodeOnStack() && attempt.fail(this.#findLines)) throw createError(kind);
+        return result;
       });
-    };
   }
 
-  resume(): Error | undefined {
-    const attempt = this.#context.getStore();
-    return attempt && see(attempt, () => this.#sites.findUserLines());
-  }
-
-  recover(): void {
-    const effect = this.#context.getStore()?.effect;
-    if (effect !== undefined) effect.isSeen = true;
+  #callSynchronously(call: () => unknown): unknown {
+    this.#isInSynchronousCall = true;
+    try {
+      return call();
+    } finally {
+      this.#isInSynchronousCall = false;
+    }
   }
 }
 
-/** Code of the user continues at these lines. Returns the error that it gets instead of a response. */
-function see(attempt: Attempt, findLines: () => readonly string[]): Error | undefined {
-  const { effect } = attempt;
-  if (effect === undefined || effect.isSeen) return undefined;
-  effect.isSeen = true;
-  if (!attempt.mustLose?.(hashText([effect.name, ...findLines()].join(' ')).toString(36))) return undefined;
-
-  attempt.mustLose = undefined;
-  attempt.hasLost = true;
-  return createLostResponse();
+function never(): Promise<never> {
+  return new Promise(() => {});
 }

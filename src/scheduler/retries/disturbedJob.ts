@@ -1,10 +1,12 @@
 // The ways in which `explore --retry` disturbs one job. Each returns what the library gets in place of the result of the handler.
 
 import type { InjectableJob } from '../../model/schedule/retries.ts';
-import { type AttemptResult, type Attempts, createLostResponse, type LossDecision } from './attempts.ts';
+import type { EndDecision } from './attempt.ts';
+import type { AttemptResult, Attempts } from './attempts.ts';
+import { createError } from './injectedErrors.ts';
 
-/** Each loss costs one more call of the handler. */
-const maxLosses = 50;
+/** Each interruption costs one more call of the handler. */
+const maxInterruptions = 50;
 
 export class DisturbedJob {
   readonly #job: InjectableJob;
@@ -19,53 +21,70 @@ export class DisturbedJob {
 
   /** Each attempt gets one effect further, and after the first success there is one more. */
   async sweep(spared: readonly string[] = []): Promise<unknown> {
-    const lost = new Set(spared);
-    const isNew: LossDecision = (effect) => !lost.has(effect) && lost.add(effect).size <= maxLosses;
+    const reached = new Set(spared);
+    const isNew: EndDecision = (effect) => !reached.has(effect) && reached.add(effect).size <= maxInterruptions;
     for (;;) {
-      const result = await this.#attempt(hasRetriesLeft(this.#job) ? isNew : undefined);
+      const result = await this.#attempt(isNew);
       const hasSucceeded = result.status === 'fulfilled';
-      if (hasSucceeded && !result.hasLost) return this.#runAgain();
-      if (!hasSucceeded && !this.#isRetriedAfterLoss(result)) return unwrap(result);
+      if (hasSucceeded && !result.isInterrupted) return this.#runAgain(result);
+      const mustRepeat = hasSucceeded ? await this.#canLoseSuccess() : await this.#isRepeatedAfter(result);
+      if (!mustRepeat) return unwrap(result);
     }
   }
 
   async single(effect: string): Promise<unknown> {
     const result = await this.#attempt((each) => each === effect);
-    if (effect === '' && result.status === 'fulfilled') return this.#runAgain();
-    return unwrap(this.#isRetriedAfterLoss(result) ? await this.#attempt() : result);
+    if (effect === '' && result.status === 'fulfilled') return this.#runAgain(result);
+    return unwrap((await this.#isRepeatedAfter(result)) ? await this.#attempt() : result);
   }
 
-  /** The library gets the error. A success is lost by an error too, or else by a stall, which takes much longer. */
   async confirm(effect: string): Promise<unknown> {
-    const value = unwrap(await this.#attempt((each) => each === effect));
-    if (effect !== '') return value;
-    this.#job.record('again', this.#test);
-    throw hasRetriesLeft(this.#job) ? createLostResponse() : this.#job.retries.stall!();
+    const result = await this.#attempt((each) => each === effect);
+    const losesSuccess = effect === '' && result.status === 'fulfilled';
+    if (losesSuccess) this.#job.record('again', this.#test);
+    if (!losesSuccess && !this.#hasStalled(result)) return unwrap(result);
+
+    // The library runs the job again after an error too, and a stall takes much longer.
+    const error = createError('socket');
+    throw (await this.#isRetriedAfter(error)) ? error : this.#job.retries.stall!();
   }
 
-  async #runAgain(): Promise<unknown> {
+  async #runAgain(success: AttemptResult): Promise<unknown> {
+    if (!(await this.#canLoseSuccess())) return unwrap(success);
     this.#job.record('again', this.#test);
     return unwrap(await this.#attempt());
   }
 
-  #attempt(mustLose?: LossDecision): Promise<AttemptResult> {
-    return this.#attempts.run(this.#job.callHandler, (effect) => {
-      const isLost = mustLose?.(effect) === true;
-      if (isLost) this.#job.record('lost', this.#test, effect);
-      return isLost;
+  #attempt(mustEnd?: EndDecision): Promise<AttemptResult> {
+    return this.#attempts.run(this.#job, (effect, interruption) => {
+      const isEnded = mustEnd?.(effect, interruption) === true;
+      if (isEnded) this.#job.record(this.#job.retries.hasAttemptsLeft ? interruption : 'stalled', this.#test, effect);
+      return isEnded;
     });
   }
 
-  #isRetriedAfterLoss(result: AttemptResult): boolean {
-    return result.hasLost && result.status === 'rejected' && this.#job.retries.followError(result.reason);
+  async #canLoseSuccess(): Promise<boolean> {
+    return this.#job.retries.stall !== undefined || this.#isRetriedAfter(createError('socket'));
   }
-}
 
-export function hasRetriesLeft({ retries }: InjectableJob): boolean {
-  return retries.followError(createLostResponse());
+  async #isRepeatedAfter(result: AttemptResult): Promise<boolean> {
+    if (this.#hasStalled(result)) return true;
+    return result.isInterrupted && result.status === 'rejected' && this.#isRetriedAfter(result.reason);
+  }
+
+  /** A job without further attempts runs again only as a stall. The error lets it release its connections, as a crash would. */
+  #hasStalled({ status, isInterrupted }: AttemptResult): boolean {
+    if (status === 'stalled') return true;
+    return status === 'rejected' && isInterrupted && !this.#job.retries.hasAttemptsLeft;
+  }
+
+  async #isRetriedAfter(error: unknown): Promise<boolean> {
+    const { hasAttemptsLeft, refusesRetry } = this.#job.retries;
+    return hasAttemptsLeft && !(await refusesRetry?.(error));
+  }
 }
 
 function unwrap(result: AttemptResult): unknown {
   if (result.status === 'rejected') throw result.reason;
-  return result.value;
+  return result.status === 'fulfilled' ? result.value : undefined;
 }

@@ -82,7 +82,7 @@ const inOtherTests = {
   'e2e/clusters/quietDiagram.test.ts': ['addonWithSockets', 'emptyAnswer'],
   'e2e/search/deadlocks.test.ts': ['ranOutOfWork'],
   'e2e/duplicates/verdicts.test.ts': ['trialStep'],
-  'e2e/search/retries.test.ts': ['injectionStep'],
+  'e2e/search/retries.test.ts': ['injectionStep', 'outsideEffect'],
   'e2e/errors/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure', 'listenErrorEmitted'],
   'e2e/backends/commandCalls.test.ts': ['thenableReturned'],
   'e2e/installation/library.test.ts': ['childOfOtherRun'],

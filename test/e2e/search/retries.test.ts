@@ -7,7 +7,7 @@ import { makeFolder } from '../../unit/cli/commandLine.ts';
 import { launchHere } from '../support/launchHere.ts';
 import { programs } from '../support/runs.ts';
 
-const imports = `import assert from 'node:assert'; import fs from 'node:fs'; import { test } from 'node:test'; import { accepted, api, errors, runJob } from './jobs.ts';
+const imports = `import assert from 'node:assert'; import fs from 'node:fs'; import net from 'node:net'; import { execFileSync } from 'node:child_process'; import { test } from 'node:test'; import { accepted, api, errors, runJob } from './jobs.ts';
 async function post(path, headers) { await fetch(api + path, { method: 'POST', headers }); } await post('/start'); accepted.length = 0;`;
 
 /** The source starts in line 3. */
@@ -103,6 +103,54 @@ it('gets to the effects after a call whose error the handler swallows', async ()
 await runJob('job', async () => { if (isDone) return; await post('/metric').catch(() => {}); await post('/charge'); isDone = true; });
 assert.equal(accepted.filter((path) => path === '/charge').length, 1);`);
   expect(report.jobs[0].story[0].message).toMatch(/lost the response to POST \S+\/charge/);
+});
+
+const countLines = "fs.readFileSync('ledger', 'utf8').length";
+const appendInChild = `process.execPath, ['-e', 'fs.appendFileSync("ledger", "x")']`;
+const mailServer = `const server = net.createServer((socket) => socket.on('data', () => { fs.appendFileSync('ledger', 'x'); socket.end('250'); }));
+await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve).unref()); const connect = () => net.connect(server.address().port, '127.0.0.1');`;
+
+it.each([
+  [
+    'a socket',
+    "await new Promise((resolve, reject) => connect().on('data', resolve).on('error', reject).write('mail'));",
+    'got an error after a write to',
+  ],
+  ['a file', "await fs.promises.appendFile('ledger', 'x');", 'got an error after a change of the file ledger'],
+  ['a synchronous call', "fs.appendFileSync('ledger', 'x');", 'got an error after a change of the file ledger'],
+  ['a child process', `execFileSync(${appendInChild});`, 'got an error after a run of the program node'],
+])('ends an attempt after the effect of %s', async (_, effect, sentence) => {
+  const { report } = await verdictsOf(`${mailServer}
+let isDone = false;
+await runJob('job', async () => { if (isDone) return; ${effect} isDone = true; });
+assert.equal(${countLines}, 1);`);
+  expect(linesOf(report.jobs[0].story).slice(0, 2)).toEqual([
+    expect.stringContaining(`6: The job job ${sentence}`),
+    expect.stringContaining('6: Its retry repeated a'),
+  ]);
+});
+
+it('lets the next call fail before it is sent, if the call of the effect can give no error', async () => {
+  const { report } = await verdictsOf(`fs.mkdirSync('out');
+await runJob('job', async () => { if (accepted.includes('/done')) return; fs.mkdtempSync('out/order'); await post('/done'); });
+assert.equal(fs.readdirSync('out').length, 1);`);
+  expect(report.jobs[0].story[0].message).toMatch(/got an error after a change of the file order/);
+});
+
+it('stalls after an effect that no error can follow, and then runs no catch block', async () => {
+  const { report } = await verdictsOf(`fs.mkdirSync('out'); let isDone = false;
+await runJob('job', async () => { if (isDone) return; try { await fs.promises.mkdtemp('out/order'); } catch {} isDone = true; });
+assert.equal(fs.readdirSync('out').length, 1);`);
+  expect(report.jobs[0].story[0].message).toMatch(/stalled after a change of the file order/);
+});
+
+it('lists the repeated effects that the tests accept, with all writes of one call as one, and no standard stream', async () => {
+  const { report } = await verdictsOf(`await runJob('job', async () => {
+  console.log('a'); fs.writeSync(2, 'b');
+  await fs.promises.writeFile('report', ['c', 'd', 'e']);
+});`);
+  expect(report.jobs).toMatchObject([{ verdict: 'no failure', injections: 2, undisturbed: [] }]);
+  expect(linesOf(report.jobs[0].repeats)).toEqual(['5: a change of the file report']);
 });
 
 it('names the effect that it could not disturb', async () => {

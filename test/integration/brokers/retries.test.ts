@@ -32,16 +32,16 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
 
   it.each(['bullmq', 'bull', 'pgBoss', 'graphileWorker'])('confirms a lost response with the retry of %s', async (library) => {
     expect(linesOf((await search(library, 'adding')).story)).toEqual([
-      expect.stringMatching(/^19: The job points\S* lost the response to UPDATE points, which had taken effect\.$/),
-      '19: Its retry repeated UPDATE points.',
-      expect.stringMatching(/^55: .*AssertionError/),
+      expect.stringMatching(/^23: The job points\S* lost the response to UPDATE points, which had taken effect\.$/),
+      '23: Its retry repeated UPDATE points.',
+      expect.stringMatching(/^86: .*AssertionError/),
     ]);
   });
 
   it.each(['bullmq', 'bull'])('lets a job without retries stall in %s', async (library) => {
     expect(linesOf((await search(library, 'adding', '1')).story).slice(0, 2)).toEqual([
       expect.stringMatching(/succeeded, but its queue did not get that result/),
-      '19: Its retry repeated UPDATE points and Redis SET.',
+      '23: Its retry repeated UPDATE points and Redis SET.',
     ]);
   });
 
@@ -63,11 +63,28 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
   });
 
   it('loses the response to a transaction of Redis', async () => {
-    expect(linesOf((await search('bullmq', 'taking')).story)[1]).toBe('39: Its retry skipped UPDATE points, unlike an undisturbed run.');
+    expect(linesOf((await search('bullmq', 'taking')).story)[1]).toBe('43: Its retry skipped UPDATE points, unlike an undisturbed run.');
   });
 
   it('takes a write within WITH for an effect', async () => {
-    expect(linesOf((await search('bullmq', 'inner')).story)[1]).toBe('49: Its retry repeated WITH … SELECT added.');
+    expect(linesOf((await search('bullmq', 'inner')).story)[1]).toBe('53: Its retry repeated WITH … SELECT added.');
+  });
+
+  it.each([
+    ['stored', /lost the response to SELECT add_points\(\)/],
+    ['scripted', /lost the response to Redis EVAL/],
+    ['beforePostgres', /got an error after a change of the file order/],
+    ['beforeRedis', /got an error after a change of the file order/],
+  ])('ends an attempt between its effect and its mark in the handler %s', async (handler, sentence) => {
+    expect((await search('bullmq', handler)).story[0]?.message).toMatch(sentence);
+  });
+
+  it.each([
+    ['a subclass of UnrecoverableError', 'givingUp', {}, 'notRepeated'],
+    ['a back-off of -1', 'stored', { backoff: { type: 'never' } }, 'notRepeated'],
+    ['the last start of maxStartedAttempts', 'stored', { maxStartedAttempts: 1 }, 'onlyOnce'],
+  ])('does not retry after %s, as BullMQ does not', async (_, handler, settings, reasonCode) => {
+    expect(await search('bullmq', handler, '3', JSON.stringify(settings))).toMatchObject({ reasonCode, story: [] });
   });
 
   it('accuses no job whose retry has outrun its lock', async () => {
@@ -80,8 +97,8 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     const failure = findings.find(({ rule }) => rule === 'request-failed');
     expect(failure.severity).toBe('warning');
     expect(linesOf(failure.related).slice(0, 2)).toEqual([
-      '43: Attempt 3 failed on the row that attempt 1 had committed with INSERT grants',
-      '42: Attempt 2 repeated UPDATE points, which attempt 1 had committed',
+      '47: Attempt 3 failed on the row that attempt 1 had committed with INSERT grants',
+      '46: Attempt 2 repeated UPDATE points, which attempt 1 had committed',
     ]);
   });
 });

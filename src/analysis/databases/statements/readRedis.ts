@@ -50,11 +50,6 @@ export function readRedis(shape: string): Reading {
   return offsetsOf(form, inputs).map((offset) => readItem(form, offset, isConditional));
 }
 
-/** Whether a described library runs this script for its queue. The shape then has the name of the library before the keys. */
-export function isQueueScript(shape: string): boolean {
-  return /^EVAL(?:SHA)? [^$]/.test(shape);
-}
-
 /** For each key or field: how many inputs it comes after the first one. */
 function offsetsOf({ field = 1, value = 1, stride }: Form, inputs: number): readonly number[] {
   if (stride === undefined) return [0];

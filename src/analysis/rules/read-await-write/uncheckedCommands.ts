@@ -1,6 +1,7 @@
 // Says which commands of databases were not checked for races, and why.
 
 import { forAudience } from '../../../model/texts/audience.ts';
+import { isQueueScript } from '../../../model/trace/commandEffects.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import { shortLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -13,7 +14,6 @@ import type { RowRace } from '../../databases/races/rowRace.ts';
 import { unitsOf } from '../../databases/races/units.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
 import { readingOf } from '../../databases/statements/readings.ts';
-import { isQueueScript } from '../../databases/statements/readRedis.ts';
 import { observationsOf } from '../../observations.ts';
 import { trialsOf } from '../../trials/trials.ts';
 

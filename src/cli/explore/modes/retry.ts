@@ -22,10 +22,11 @@ import { commonOptions, readFailsOnDoubt } from '../searchOptions.ts';
 const help = `Usage: trace-concurrency explore --retry [options] -- command [args…]
 
 Finds jobs that are unsafe to run twice. The command must pass. It then runs
-again, and the first job of each kind in each test is disturbed: each write,
-call and added job takes effect but loses its response, and the handler runs
-again. Your tests judge the result. The command and its real effects, such as
-payments, run many times. Supports BullMQ, Bull, pg-boss and Graphile Worker.
+again, and the first job of each kind in each test is disturbed: after
+each effect, such as a write to a database, socket or file, it gets an error or
+stalls, and the handler runs again. Your tests judge the result. The command
+and its real effects, such as payments, run many times. Supports BullMQ, Bull,
+pg-boss and Graphile Worker.
 
   trace-concurrency explore --retry -- npm test
 

@@ -75,7 +75,9 @@ function isBesideFailures(name: string, { undisturbed, sweep }: Search): boolean
 function listSuspects(sweep: RetryRun): readonly Injection[] {
   const failed = findFailedTests(sweep);
   const jobs = sweep.jobs.filter(({ test }) => failed?.has(test) ?? true);
-  return jobs.flatMap(({ injections }) => injections.map(({ job, test, effect }) => ({ job, test, effect })));
+  // A stall after the success repeats all effects, so it says more than one in the middle.
+  const injections = jobs.flatMap((job) => job.injections).toSorted((a, b) => Number(a.step === 'stalled') - Number(b.step === 'stalled'));
+  return injections.map(({ job, test, effect }) => ({ job, test, effect }));
 }
 
 /** Undefined if the command passes with it. */

@@ -2,11 +2,13 @@
 //
 // A queue settles a job after its handler, and can then still refuse the result. Such an activity lasts until both have happened.
 
+import type { OutsideEffect } from '../../../model/schedule/outsideEffects.ts';
 import type { InjectableJob, InjectionStep } from '../../../model/schedule/retries.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
 import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
 import type { Activity } from '../../recording/activity.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { RecordedEffect } from '../../sources/outsideEffects.ts';
 import { claim, currentActivity } from '../../tasks/currentActivity.ts';
 import type { ErrorRecorder } from '../errors/errorRecorder.ts';
 import type { ServedActivities } from '../requests/servedActivities.ts';
@@ -23,6 +25,7 @@ export interface HandlingContext {
   readonly unchecked: Set<Handling>;
   /** Those whose handler has ended, and which the library has not settled yet. */
   readonly unsettled: Set<Handling>;
+  readEffect(effect: OutsideEffect): RecordedEffect | undefined;
   forget(key: NonNullable<Delivery['key']>, handling: Handling): void;
 }
 
@@ -144,6 +147,14 @@ export class Handling implements CallObserver {
 
   recordInjection(step: InjectionStep, test: string, effect: string): void {
     this.#context.recorder.observe('injectionStep', 0, { step, activity: this.#id, test, effect });
+  }
+
+  /** See `EffectRecorder`. */
+  recordEffect(effect: OutsideEffect): boolean {
+    const read = this.#context.readEffect(effect);
+    if (read === undefined) return false;
+    this.#context.recorder.observe('outsideEffect', read.site, { activity: this.#id, effect: effect.kind, target: read.target });
+    return true;
   }
 
   /** Records and reports it if it takes long, because it may never end. */

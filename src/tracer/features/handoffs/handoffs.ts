@@ -5,6 +5,7 @@ import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { Shares } from '../../resources/stackBudget.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
 import { findInjector } from '../../sources/injector.ts';
+import { effectReaderOf } from '../../sources/outsideEffects.ts';
 import { errorRecorderOf } from '../errors/errorRecorder.ts';
 import { linksOf } from '../messages/links.ts';
 import { namesOf } from '../messages/names/naming.ts';
@@ -70,6 +71,7 @@ export class Handoffs {
       keys: new Keys(linksOf(tracer), library.name, `${process.pid} ${threadId} ${recorder.startNs}`, spellsOf(tracer)),
       served: new ServedActivities(recorder, omitted, notes),
       errors: errorRecorderOf(tracer),
+      readEffect: (effect) => effectReaderOf(tracer)(effect),
       unchecked: new Set(),
       unsettled: new Set(),
       forget: ({ 0: owner, 1: id }, handling) => void (this.find(owner, id) === handling && this.#running.get(owner)!.delete(id)),

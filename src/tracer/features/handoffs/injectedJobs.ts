@@ -1,6 +1,6 @@
 // Passes the call of a job's handler to the injector of `explore --retry`, and records each of its calls as an attempt.
 
-import type { Injector } from '../../../model/schedule/retries.ts';
+import type { InjectableJob, Injector, Retries } from '../../../model/schedule/retries.ts';
 import { Handling } from './handling.ts';
 import type { CallObserver } from './items.ts';
 
@@ -17,6 +17,11 @@ export interface HandlerCall {
 /** How many attempts the injector has made before the one that is about to start. Its library knows nothing of them. */
 export const injectedAttempts = { count: 0 };
 
+/** For a library in which an abandoned attempt counts as a failed one. An error then has the result of a stall, without its long wait. */
+export function retriesOfLimit(hasAttemptsLeft: boolean): Retries {
+  return { hasAttemptsLeft, stall: hasAttemptsLeft ? () => new Error('The worker has abandoned the job.') : undefined };
+}
+
 export function callWithInjector(injector: Injector | undefined, call: HandlerCall): unknown {
   const first = call.observe();
   const job = first instanceof Handling ? first.describeJob() : undefined;
@@ -25,27 +30,34 @@ export function callWithInjector(injector: Injector | undefined, call: HandlerCa
   let handling = first as Handling;
   let count = 0;
   let lastError: unknown;
-  const callHandler = async (): Promise<unknown> => {
+  const callHandler: InjectableJob['callHandler'] = async (onStart) => {
     if (count > 0) {
       handling.end('retried', lastError);
       handling = observeAgain(call, count);
     }
     count++;
     lastError = undefined;
+    const own = handling;
+    onStart((effect) => own.recordEffect(effect));
     try {
-      return await invokeAs(handling, call);
+      return await invokeAs(own, call);
     } catch (error) {
       lastError = error;
       throw error;
     }
   };
-  const result = injector.disturb({
+  const injectable: InjectableJob = {
     ...job,
     promiseClass: call.promiseClass,
     callHandler,
+    callUndisturbed(onStart) {
+      onStart((effect) => handling.recordEffect(effect));
+      return call.invoke();
+    },
     record: (step, test, effect = '') => handling.recordInjection(step, test, effect),
-  });
-  if (result === undefined) return call.invoke();
+  };
+  const result = injector.disturb(injectable);
+  if (result === undefined) return injector.follow(injectable);
 
   call.take();
   result.then(

@@ -29,7 +29,7 @@ export const serverRequests: Feature = {
   level: 'watch',
   start(tracer) {
     const requests = new Requests(tracer);
-    recordTrials(tracer.recorder);
+    recordTrials(tracer);
     return {
       requestReceived: (handle, exchange, timeNs) => requests.start(handle, exchange, timeNs),
       responseSent: (exchange) => requests.finish(exchange),

@@ -3,7 +3,7 @@
 import type { LinkKind, LinkRole } from '../../../model/kinds/linkKinds.ts';
 import type { CommandStep } from '../../../model/kinds/serviceKinds.ts';
 import type { Injector } from '../../../model/schedule/retries.ts';
-import { hasInnerWrite } from '../../../model/trace/commandContent.ts';
+import { mayChangeData } from '../../../model/trace/commandEffects.ts';
 import { fail } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type Address, type CommandRecorder, type SentCommand, slowNs } from './commandRecorder.ts';
@@ -157,8 +157,14 @@ export class ServiceConnection implements Conversation {
 
   #followWrites({ statement, content, error, isInTransaction, onResponse }: SentCommand): void {
     if (onResponse !== undefined && statement !== null) {
+      const facts = {
+        service: this.#address.service,
+        role: statement.role,
+        verb: statement.name.split(' ')[0]!,
+        shape: content?.shape ?? undefined,
+      };
       // Within `MULTI`, the answer of a write does not say whether it will succeed.
-      this.#hasWritten ||= !error && (statement.role === 'write' || hasInnerWrite(content?.shape ?? ''));
+      this.#hasWritten ||= !error && content?.shape !== null && mayChangeData(facts);
       const isCommitted = this.#hasWritten && !isInTransaction && error === '' && statement.role !== 'rollback';
       if (error === '') onResponse(isCommitted ? statement.name : undefined);
     }

@@ -3,6 +3,7 @@
 import type { Retries } from '../../../../model/schedule/retries.ts';
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
+import { type BackOff, refusesBackOff } from '../backOffs.ts';
 import type { Delivery, Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import type { Sent } from '../sent.ts';
@@ -11,7 +12,11 @@ interface Job {
   readonly queue: {
     readonly name: string;
     readonly keyPrefix: string;
-    readonly settings: { readonly maxStalledCount: number; readonly stalledInterval: number };
+    readonly settings: {
+      readonly maxStalledCount: number;
+      readonly stalledInterval: number;
+      readonly backoffStrategies: Readonly<Record<string, (...args: unknown[]) => unknown>>;
+    };
   };
   readonly id: string | number;
   readonly name: string;
@@ -20,7 +25,7 @@ interface Job {
   readonly attemptsMade: number;
   /** Set once it has completed, or has failed for good. */
   readonly finishedOn?: number | null;
-  readonly opts: { readonly jobId?: unknown; readonly debounce?: unknown; readonly attempts: number };
+  readonly opts: { readonly jobId?: unknown; readonly debounce?: unknown; readonly attempts: number; readonly backoff?: BackOff };
   readonly _discarded?: boolean;
 }
 
@@ -98,7 +103,8 @@ function deliveryOf(job: Job): Delivery {
 }
 
 function retriesOf(job: Job): Retries {
-  const { maxStalledCount, stalledInterval } = job.queue.settings;
+  const { maxStalledCount, stalledInterval, backoffStrategies } = job.queue.settings;
+  const attempt = job.attemptsMade + 1;
   const stall = (): Error => {
     const error = new Error('The worker has abandoned the job.');
     // The queue then stores no result, and no longer renews the lock.
@@ -106,7 +112,10 @@ function retriesOf(job: Job): Retries {
     return error;
   };
   return {
-    followError: () => job.attemptsMade + 1 < job.opts.attempts && !job._discarded,
+    hasAttemptsLeft: attempt < job.opts.attempts,
+    refusesRetry: async (error) =>
+      job._discarded === true ||
+      refusesBackOff(job.opts.backoff, ({ type, options }) => backoffStrategies[type]!(attempt, error, options ?? null)),
     stall: maxStalledCount > 0 && stalledInterval > 0 ? stall : undefined,
   };
 }

@@ -1,21 +1,32 @@
 // BullMQ. The time at which a job was created is a part of its id, so an add that the queue drops as a duplicate links nothing.
 
 import type { Retries } from '../../../../model/schedule/retries.ts';
-import { dataProperty } from '../../../base/properties.ts';
+import { getPrototypeOf } from '../../../base/intrinsics.ts';
+import { dataProperty, isObject } from '../../../base/properties.ts';
 import { makeRoom } from '../../../base/refusals.ts';
 import { defineQueueScript } from '../../services/content/queueScripts.ts';
-import type { Handling } from '../handling.ts';
+import { type BackOff, refusesBackOff } from '../backOffs.ts';
+import { type Handling, nameOfFunction } from '../handling.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Delivery, Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import { redisDatabaseOf } from '../redisServers.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
+type Strategy = (...args: unknown[]) => unknown;
+
 interface Queue {
   readonly name: string;
   readonly processFn?: unknown;
   readonly jobsOpts?: unknown;
-  readonly opts: { readonly connection?: unknown; readonly maxStalledCount?: number; readonly skipStalledCheck?: boolean };
+  readonly opts: {
+    readonly connection?: unknown;
+    readonly maxStalledCount?: number;
+    readonly skipStalledCheck?: boolean;
+    readonly maxStartedAttempts?: number;
+    /** Before version 3, each type of back-off has its own strategy. */
+    readonly settings?: { readonly backoffStrategy?: Strategy; readonly backoffStrategies?: Readonly<Record<string, Strategy>> };
+  };
   /** The later versions have a backend. */
   readonly backend?: { readonly closing?: unknown };
   readonly connection?: { readonly closing?: unknown };
@@ -33,7 +44,13 @@ interface Job {
   readonly attemptsStarted?: number;
   /** Set once it has completed, or has failed for good. */
   readonly finishedOn?: number;
-  readonly opts: { readonly jobId?: unknown; readonly deduplication?: unknown; readonly debounce?: unknown; readonly attempts?: number };
+  readonly opts: {
+    readonly jobId?: unknown;
+    readonly deduplication?: unknown;
+    readonly debounce?: unknown;
+    readonly attempts?: number;
+    readonly backoff?: BackOff;
+  };
   readonly discarded?: boolean;
 }
 
@@ -202,13 +219,28 @@ function deliveryOf(worker: Queue, job: Job): Delivery {
 
 function retriesOf({ opts }: Queue, job: Job): Retries {
   const attempt = job.attemptsMade + (job.attemptsStarted === undefined ? 0 : 1);
-  const isFinal = (error: unknown): boolean => job.discarded === true || unretriedErrors.test(String(dataProperty(error, 'name')));
+  const canStartAgain = (job.attemptsStarted ?? 0) < (opts.maxStartedAttempts || Infinity);
+  const deliversStalled = opts.maxStalledCount !== 0 && !opts.skipStalledCheck;
   // After this error, the worker presumes that the handler has moved the job, and no longer renews its lock.
   const stall = (): Error => Object.assign(new Error('The worker has abandoned the job.'), { name: 'DelayedError' });
-  return {
-    followError: (error) => attempt < (job.opts.attempts ?? 0) && !isFinal(error),
-    stall: opts.maxStalledCount === 0 || opts.skipStalledCheck ? undefined : stall,
+  const callStrategy = ({ type }: BackOff, error: unknown): unknown => {
+    const { backoffStrategy, backoffStrategies } = opts.settings ?? {};
+    return backoffStrategy === undefined ? backoffStrategies![type]!(attempt, error, job) : backoffStrategy(attempt, type, error, job);
   };
+  return {
+    hasAttemptsLeft: canStartAgain && attempt < (job.opts.attempts ?? 0),
+    refusesRetry: async (error) =>
+      job.discarded === true || isUnretried(error) || refusesBackOff(job.opts.backoff, (backOff) => callStrategy(backOff, error)),
+    stall: canStartAgain && deliversStalled ? stall : undefined,
+  };
+}
+
+/** The library tests the name of an error and its class, and a subclass has a name of its own. */
+function isUnretried(error: unknown): boolean {
+  if (unretriedErrors.test(String(dataProperty(error, 'name')))) return true;
+  for (let heir = error; isObject(heir); heir = getPrototypeOf(heir))
+    if (unretriedErrors.test(nameOfFunction(dataProperty(heir, 'constructor')))) return true;
+  return false;
 }
 
 /** The worker starts to move the job before its first `await`. It does not if it is closing, or if the handler has postponed the job. */

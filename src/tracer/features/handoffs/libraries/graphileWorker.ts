@@ -3,6 +3,7 @@
 import { util } from '../../../base/nodeUtil.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
+import { retriesOfLimit } from '../injectedJobs.ts';
 import type { Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import { type Sent, settleWith } from '../sent.ts';
@@ -63,7 +64,7 @@ export const graphileWorker: Library = {
           handler,
           key: [job],
           isSettledByLibrary: true,
-          findRetries: () => ({ followError: () => job.attempts < job.max_attempts }),
+          findRetries: () => retriesOfLimit(job.attempts < job.max_attempts),
         }),
     },
     {

@@ -7,6 +7,7 @@ import { dataProperty } from '../../../base/properties.ts';
 import { makeRoom } from '../../../base/refusals.ts';
 import type { Handling } from '../handling.ts';
 import type { Handoffs } from '../handoffs.ts';
+import { retriesOfLimit } from '../injectedJobs.ts';
 import type { CallObserver } from '../items.ts';
 import { jsonPayloadOf } from '../payloads.ts';
 
@@ -65,7 +66,7 @@ export function startAttempts(handoffs: Handoffs, manager: Manager, jobs: readon
     payload: handoffs.hashesPayloads ? jsonPayloadOf(job.data) : undefined,
     attempt: (retriesOf(job) ?? failures.get(job.id) ?? -1) + 1,
   }));
-  const findRetries = (): Retries => ({ followError: () => jobs.every(mayBeRetried) });
+  const findRetries = (): Retries => retriesOfLimit(jobs.every(mayBeRetried));
   const handling = handoffs.handle({ items, handler, isSettledByLibrary: true, findRetries });
   for (const [item, job] of jobs.entries()) {
     const retries = retriesOf(job);

@@ -1,11 +1,15 @@
-// Runs one job that is to add 5 points. Arguments: the library, the handler, and the number of attempts.
+// Runs one job that is to add 5 points. Arguments: the library, the handler, the number of attempts, and settings as JSON.
 
 import assert from 'node:assert';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { UnrecoverableError } from 'bullmq';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { postgres, queues, redis } from './queues.mjs';
 
-const [library, handler, attempts = 3] = process.argv.slice(2);
+const [library, handler, attempts = 3, settings = '{}'] = process.argv.slice(2);
 const db = new pg.Pool(postgres);
 const cache = new Redis(redis);
 const query = async (text) => (await db.query(text)).rows;
@@ -48,8 +52,35 @@ const handlers = {
   async inner() {
     await query('WITH added AS (UPDATE points SET total = total + 5 RETURNING total) SELECT total FROM added');
   },
+  stored: () => once(() => query('SELECT add_points()')),
+  scripted: () => once(() => cache.eval("return redis.call('INCRBY', 'counted', 5)", 0)),
+  // These calls give no error, so only the next command can end the attempt.
+  beforePostgres: () => once(() => void mkdtempSync(join(folder, 'order'))),
+  async beforeRedis() {
+    if (await cache.exists('done')) return;
+    mkdtempSync(join(folder, 'order'));
+    await cache.set('done', 1);
+  },
+  async givingUp() {
+    await once(() => query('UPDATE points SET total = total + 5')).catch(() => Promise.reject(new GiveUp('Ask a person')));
+  },
 };
-await queues[library]('points', handlers[handler], Number(attempts));
+
+class GiveUp extends UnrecoverableError {}
+
+async function once(effect) {
+  if ((await query('SELECT id FROM grants')).length > 0) return;
+  const result = effect();
+  if (result !== undefined) await result;
+  await db.query('INSERT INTO grants (id) VALUES ($1)', [1]);
+}
+
+await query("CREATE OR REPLACE FUNCTION add_points() RETURNS int LANGUAGE sql AS 'UPDATE points SET total = total + 5 RETURNING total'");
+await cache.del('counted', 'done');
+const folder = mkdtempSync(join(tmpdir(), 'points'));
+await queues[library]('points', handlers[handler], Number(attempts), JSON.parse(settings));
 const [{ total }] = await query('SELECT total FROM points');
+const elsewhere = Number(await cache.get('counted')) + 5 * readdirSync(folder).length;
+rmSync(folder, { recursive: true });
 await Promise.all([db.end(), cache.quit()]);
-assert.equal(total, 5);
+assert.equal(total + elsewhere, 5);

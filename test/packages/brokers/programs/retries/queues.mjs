@@ -8,13 +8,13 @@ export const postgres = { host, port: ports.postgres, user: 'postgres' };
 const locks = { lockDuration: 4000, stalledInterval: 1000 };
 
 export const queues = {
-  async bullmq(name, handler, attempts) {
+  async bullmq(name, handler, attempts, { backoff, ...options }) {
     const { Queue, Worker } = await import('bullmq');
     const queue = new Queue(name, { connection: redis });
     await queue.obliterate({ force: true });
-    const worker = new Worker(name, handler, { connection: redis, ...locks });
+    const worker = new Worker(name, handler, { connection: redis, ...locks, ...options, settings: { backoffStrategy: () => -1 } });
     const ended = new Promise((resolve) => worker.on('completed', resolve).on('failed', (job) => job.finishedOn && resolve()));
-    await queue.add('run', {}, { attempts });
+    await queue.add('run', {}, { attempts, backoff });
     await ended;
     await Promise.all([worker.close(), queue.close()]);
   },
