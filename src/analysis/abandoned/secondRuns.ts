@@ -11,6 +11,7 @@ import { activityOfMessage, exchangeOf } from '../activities/httpExchanges.ts';
 import { nextAttemptOf } from '../attribution/handoffs.ts';
 import { tasksOfActivity } from '../attribution/owners.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
+import { haveSameBody } from '../calls/callBodies.ts';
 import { retriesOf } from '../calls/retries.ts';
 import { localCauses } from '../causes/localCauses.ts';
 import type { Evidence } from '../findings/finding.ts';
@@ -45,10 +46,13 @@ export function retryOfCall(trace: Trace, giveUp: GiveUp, call: TaskIndex): Evid
   return index === undefined ? null : { kind: 'task', index };
 }
 
-/** An outgoing call to the same target that follows from the moment. */
+/** An equal outgoing call that follows from the moment. */
 export function retryOfRequest(trace: Trace, giveUp: GiveUp, { span }: Operation): Evidence | null {
   const repeats = repeatsByOpenCall(trace).get(span) ?? [];
-  const repeat = repeats.slice(0, maxCandidates).find(({ task, timeNs }) => followsFrom(trace, pointOfTask(trace, task, timeNs), giveUp));
+  const equal = repeats
+    .slice(0, maxCandidates)
+    .filter(({ timeNs }) => haveSameBody(trace, span, callStartedAt(trace, giveUp.thread, timeNs)));
+  const repeat = equal.find(({ task, timeNs }) => followsFrom(trace, pointOfTask(trace, task, timeNs), giveUp));
   const index = repeat === undefined ? -1 : callStartedAt(trace, giveUp.thread, repeat.timeNs);
   return index < 0 ? null : { kind: 'span', index };
 }

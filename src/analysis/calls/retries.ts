@@ -1,7 +1,7 @@
 // Finds retries: outgoing calls that the failure of an equal call has led to. The timers between the two are their back-off.
 //
-// A program that keeps its work in a queue or a database leaves no such chain of causes. There, the next equal GET or HEAD for the same
-// request, or outside of all requests, is the retry. Calls with a body can be equal in their length only, so they need the chain.
+// Two calls are equal if they have the same method, the same URL and the same keyed hash of their bodies. A program that keeps its work in
+// a queue or a database leaves no chain of causes. There, the next equal call for the same request, or outside of all requests, is the retry.
 
 import { taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
@@ -16,6 +16,7 @@ import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { noteCutSearch } from '../cutSearches.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { bodyOfCall } from './callBodies.ts';
 
 interface Retry {
   readonly failed: SpanIndex;
@@ -30,9 +31,16 @@ interface Retries {
   readonly backOffs: ReadonlyMap<TaskIndex, SpanIndex>;
 }
 
+/** The failure or the start of a call whose body is known. */
+interface ComparableCall {
+  readonly row: Observation<'callFailed' | 'callRepeated'>;
+  readonly call: SpanIndex;
+  /** It is the same for the equal calls of one thread. */
+  readonly request: string;
+}
+
 /** Streams and clients pass a response through many ticks and reactions. */
 const maxBlocks = 200;
-const withoutBody = /^(?:GET|HEAD) /;
 const maxSearches = 5000;
 /** A call that a timer aborts fails within a few turns of the event loop. An abort after a longer time has another cause. */
 const maxClosingNs = 50e6;
@@ -44,38 +52,46 @@ export const retriesOf: (trace: Trace) => Retries = oncePerTrace((trace) => {
   const failures = new Map<string, Observation<'callFailed'>>();
   const lastFailures = new Map<string, Observation<'callFailed'>>();
   let searches = 0;
-  for (const row of observationsOf(trace, 'callFailed', 'callRepeated')) {
-    const [thread, point] = [tasks.thread[row.task], pointOfTask(trace, row.task, row.timeNs)];
+  const comparable = listComparableCalls(trace);
+  for (const { row, call, request } of comparable) {
+    const thread = tasks.thread[row.task];
+    const point = pointOfTask(trace, row.task, row.timeNs);
     if (row.kind === 'callFailed') {
       // The calls long after a failure are not its retries, so only a failure without any search is a loss.
       if (searches >= maxSearches) noteCutSearch(trace, 'repeated calls');
-      failures.set(`${point?.block} ${row.target}`, row);
-      lastFailures.set(`${thread} ${row.target}`, row);
-    } else if (lastFailures.has(`${thread} ${row.target}`) && searches++ < maxSearches) {
+      failures.set(`${point?.block} ${request}`, row);
+      lastFailures.set(request, row);
+    } else if (lastFailures.has(request) && searches++ < maxSearches) {
       const timers: TaskIndex[] = [];
-      const last = lastFailures.get(`${thread} ${row.target}`)!;
+      const last = lastFailures.get(request)!;
       for (const block of localCauses(trace, point, maxBlocks)) {
-        const failure = failures.get(`${block} ${row.target}`) ?? (isTimeoutOf(trace, block, last) ? last : undefined);
+        const failure = failures.get(`${block} ${request}`) ?? (isTimeoutOf(trace, block, last) ? last : undefined);
         if (failure !== undefined) {
-          addRetry(trace, retries, callStartedAt(trace, thread, failure.callNs), callStartedAt(trace, thread, row.timeNs), timers);
+          addRetry(trace, retries, callStartedAt(trace, thread, failure.callNs), call, timers);
           break;
         }
         if (isTimerBlock(trace, block)) timers.push(slices.task[block]);
       }
     }
   }
-  addQueuedRetries(trace, retries.byCall);
+  addQueuedRetries(trace, comparable, retries.byCall);
   return retries;
 });
 
-function addQueuedRetries(trace: Trace, byCall: Map<SpanIndex, Retry>): void {
-  const retried = new Set(Array.from(byCall.values(), ({ failed }) => failed));
-  const lastFailed = new Map<string, SpanIndex>();
-  for (const row of observationsOf(trace, 'callFailed', 'callRepeated')) {
+function listComparableCalls(trace: Trace): readonly ComparableCall[] {
+  return observationsOf(trace, 'callFailed', 'callRepeated').flatMap((row) => {
     const thread = trace.tasks.thread[row.task];
     const call = callStartedAt(trace, thread, row.kind === 'callFailed' ? row.callNs : row.timeNs);
-    if (call < 0 || !withoutBody.test(trace.strings[trace.spans.name[call]])) continue;
-    const key = `${thread} ${row.target} ${ownerAt(trace, trace.spans.task[call], trace.spans.startNs.at(call))?.span}`;
+    const body = bodyOfCall(trace, call);
+    return body === undefined ? [] : [{ row, call, request: `${thread} ${row.target} ${body}` }];
+  });
+}
+
+function addQueuedRetries(trace: Trace, comparable: readonly ComparableCall[], byCall: Map<SpanIndex, Retry>): void {
+  const retried = new Set(Array.from(byCall.values(), ({ failed }) => failed));
+  const lastFailed = new Map<string, SpanIndex>();
+  for (const { row, call, request } of comparable) {
+    const key = `${request} ${ownerAt(trace, trace.spans.task[call], trace.spans.startNs.at(call))?.span}`;
     if (row.kind === 'callFailed') {
       lastFailed.set(key, call);
       continue;

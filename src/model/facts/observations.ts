@@ -728,6 +728,8 @@ const rows = {
   fieldUsed: { place: 'number', isWrite: 'flag' },
   /** Under `explore --retry`, an attempt of a job is about to have an effect that is no command and no call of HTTP. */
   outsideEffect: { activity: 'number', effect: outsideEffectKinds as typeof outsideEffectKinds, target: 'text' },
+  /** A keyed hash of the body of the outgoing call from `callNs`. Only a call that has failed, or that takes part in a repetition, has one. */
+  callBody: { callNs: 'time', body: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

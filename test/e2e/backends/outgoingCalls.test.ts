@@ -4,9 +4,11 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { outgoingCallsOf } from '../../../src/analysis/activities/callStarts.ts';
 import { retriesOf } from '../../../src/analysis/calls/retries.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { linkSecretVariable } from '../../../src/model/contract/launch.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { startProxy } from '../../support/startProxy.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 import { record } from '../support/record.ts';
@@ -39,6 +41,20 @@ it('calls have a lane for each route, and their attempts are counted', async () 
     'GET HOST/stock 200 #2',
     'GET HOST/users/:id 200 #1',
   ]);
+});
+
+it('a call with a body is a retry only if that body is the same', async () => {
+  const trace = await traceOf('bodies.mjs');
+  const attempts = outgoingCallsOf(trace)[0]!.map((call) => retriesOf(trace).byCall.get(call)?.attempt ?? 1);
+  // Each of the three clients sends the orders 1, 2, 3, 1 and 2.
+  expect(attempts.join('')).toBe('11122'.repeat(3));
+});
+
+it('the finding about failed calls also counts those that were retried', async () => {
+  const findings = collectFindings(await traceOf('bodies.mjs')).filter(({ rule }) => rule === 'request-failed');
+  expect(findings.map(({ message }) => translateText(message))).toContainEqual(
+    expect.stringMatching(/^3 calls such as POST \S+\/fetch got the status 500, and no retry followed 1 of them/),
+  );
 });
 
 it('a call is linked with its request through a proxy', async () => {

@@ -144,7 +144,7 @@ const inOtherTests = {
   'e2e/backends/packageCommands.test.ts': ['commandStack'],
   'e2e/backends/streamedResponses.test.ts': ['responseStreamed'],
   'e2e/timing/stageStates.test.ts': ['streamPiped', 'stageState'],
-  'e2e/backends/outgoingCalls.test.ts': ['link'],
+  'e2e/backends/outgoingCalls.test.ts': ['link', 'callBody'],
   'e2e/timing/timeFacts.test.ts': ['busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
   'e2e/messages/asideMessages.test.ts': ['chosenField'],
   'e2e/clusters/cluster.test.ts': ['trait'],

@@ -27,6 +27,10 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
   const retried = new Set(Array.from(retriesOf(trace).byCall.values(), (retry) => retry.failed));
   const lastAttempts = unaccounted.filter((call) => !retried.has(call));
   const kindOf = (call: SpanIndex): string => `${spans.status[call]} ${withoutIds(strings[spans.name[call]])}`;
+  const retriedByKind = Map.groupBy(
+    unaccounted.filter((call) => retried.has(call)),
+    kindOf,
+  );
   const lineOf = (call: SpanIndex): string => findingId('callFailed', callerOf(trace, call).location, '');
   const withLine = lastAttempts.filter((call) => callerOf(trace, call).location !== null);
   // A queue starts the calls to one route from several lines. They have one cause, so they count for the line that has most of them.
@@ -41,7 +45,9 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
     const name = strings[spans.name[first]];
     const status = String(spans.status[first]);
     const id = findingId('callFailed', location, key);
-    const message = describeCalls(name, status, alike.length, isRest);
+    const retriedCount = isRest ? 0 : (retriedByKind.get(kindOf(first))?.length ?? 0);
+    const message =
+      retriedCount > 0 ? describeRetriedCalls(name, status, alike.length, retriedCount) : describeCalls(name, status, alike.length, isRest);
     const evidence = alike.map((index): Evidence => ({ kind: 'span', index }));
     return [
       { id, severity: 'warning', name, location, count: alike.length, message, related: otherLines(trace, alike, location), evidence },
@@ -67,6 +73,16 @@ function describeCalls(name: string, status: string, count: number, isRest: bool
   return translatableText('{2} calls such as {0} got the status {1}. The trace does not have the error of that server.', name, status, {
     count,
   });
+}
+
+function describeRetriedCalls(name: string, status: string, lastCount: number, retriedCount: number): TranslatableText {
+  return translatableText(
+    '{2} calls such as {0} got the status {1}, and no retry followed {3} of them. The trace does not have the error of that server.',
+    name,
+    status,
+    { count: lastCount + retriedCount },
+    { count: lastCount },
+  );
 }
 
 /** A request or test that has made the call has an outcome of its own, and so has a request of a traced server. */

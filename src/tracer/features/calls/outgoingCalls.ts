@@ -14,6 +14,7 @@ import { topicOf } from '../../sources/topics.ts';
 import { ChunkTimes } from '../requests/chunkTimes.ts';
 import { createNameLimit, normalizePath, urlPathOf } from '../requests/frameworkRoutes.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
+import { CallBodies, type CallBody } from './callBodies.ts';
 import { CallQueues } from './callQueues.ts';
 import { CallTargets, type Target } from './callTargets.ts';
 import { followUndiciPools, queuedInAgent } from './queueSizes.ts';
@@ -23,6 +24,7 @@ interface Call {
   /** Undefined for a call over the budget. */
   readonly activity: Activity | undefined;
   readonly target: Target | undefined;
+  readonly body: CallBody | undefined;
   /** Set if it belongs to a job that `explore --retry` disturbs. */
   readonly onResponse: ResponseListener | undefined;
   status: number;
@@ -37,7 +39,9 @@ const rateLimitStatus = 429;
 
 export const outgoingCalls: Feature = { name: 'outgoing calls', level: 'watch', start: recordCalls };
 
-function recordCalls({ recorder, contract }: Tracer): Listening {
+function recordCalls(tracer: Tracer): Listening {
+  const { recorder, contract } = tracer;
+  const bodies = new CallBodies(tracer);
   const calls = new SafeWeakMap<HttpCall, Call>();
   /** By socket: the start of the call that waits for it to connect. */
   const connecting = new SafeWeakMap<object, number>();
@@ -59,7 +63,8 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
       const hasCause = activity !== undefined && recorder.hasFullDetail;
       if (hasCause) topicOf('callStarted').publish();
       const onResponse = findInjector(contract)?.expectResponse();
-      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs) : undefined, onResponse, status: 0 });
+      const body = hasCause ? bodies.follow(http, startNs) : undefined;
+      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs, body) : undefined, body, onResponse, status: 0 });
       if (http.limitedAgent) queues.add(http.limitedAgent, http.host, queuedInAgent);
       queues.onCall(http.host, activity === undefined ? 0 : startNs);
     },
@@ -87,6 +92,7 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
       if (call.activity !== undefined) recorder.begin().activityStatus(call.activity.id, call.status);
       if (call.activity !== undefined && recorder.hasFullDetail) recorder.observe('callAnswered', 0, { callNs: call.startNs });
       if (call.target !== undefined && isFailure(http.status)) targets.fail(call.target, call.startNs);
+      if (isFailure(http.status)) call.body?.want();
     },
     callChunk(http) {
       const call = recorder.hasFullDetail ? calls.get(http) : undefined;
@@ -103,6 +109,7 @@ function recordCalls({ recorder, contract }: Tracer): Listening {
       const result = resultOf(call.status, error === undefined ? '' : nameOfError(error));
       const hasFailed = result.outcome === 'failed';
       if (call.target !== undefined) targets.close(call.target, call.startNs, hasFailed);
+      if (hasFailed) call.body?.want();
       if (call.activity !== undefined && recorder.hasFullDetail) call.chunks?.record(recorder, call.activity.id);
       const isLate = (): boolean => (hasFailed || recorder.now() - call.startNs > slowNs) && lateBudget.take(recorder.clock.time);
       if (call.activity !== undefined || isLate()) recorder.endActivity(call.activity ?? startActivity(http, call.startNs), result);

@@ -23,11 +23,23 @@ export class Links {
 
   /** A keyed hash of what both ends know, such as a queue and the id of a job. 0 if the run has no secret. About 3 µs. */
   keyOf(...parts: readonly (string | Uint8Array)[]): number {
+    return this.#hash(parts, true);
+  }
+
+  /** As {@link keyOf}, for bytes that are the same however they are cut. */
+  keyOfChunks(chunks: readonly (string | Uint8Array)[]): number {
+    return this.#hash(chunks, false);
+  }
+
+  #hash(parts: readonly (string | Uint8Array)[], separatesParts: boolean): number {
     if (this.#secret === undefined) return 0;
     // Loaded at its first use, which takes some milliseconds.
     this.#createHmac ??= getBuiltinModule('node:crypto').createHmac;
     const hash = this.#createHmac('sha256', this.#secret);
-    for (let at = 0; at < parts.length; at++) hash.update(`${Buffer.byteLength(parts[at]!)}:`).update(parts[at]!);
+    for (let at = 0; at < parts.length; at++) {
+      if (separatesParts) hash.update(`${Buffer.byteLength(parts[at]!)}:`);
+      hash.update(parts[at]!);
+    }
     return Number.parseInt(hash.digest('hex').slice(0, keyDigits), 16);
   }
 
