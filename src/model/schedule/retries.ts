@@ -75,6 +75,10 @@ export interface Injector {
   follow(job: InjectableJob): unknown;
   /** The running code starts a command, a call or a send. Undefined unless that code works for a disturbed job. */
   expectResponse(): ResponseListener | undefined;
+  /** A statement of SQLite has committed a change. */
+  addStatement(name: string): void;
+  /** A statement of SQLite that may change data is about to run. Returns whether it must fail instead. */
+  failStatement(): boolean;
   /** An `await` of the user is about to suspend. Returns what it awaits instead, which never settles if the job stalls. */
   suspend(awaited: unknown): unknown;
   /** An `await` of the user has got its value. Returns the error that it must throw instead. */

@@ -21,9 +21,9 @@ interface Effect {
   /** It is the same in all runs. */
   readonly name: string;
   /** The lines of the user that have caused it. If they are empty, those at which the user's code continues take their place. */
-  lines: Lines;
-  /** Undefined for a command or a call of HTTP, which has a response. */
-  readonly noticed: NoticedEffect | undefined;
+  readonly lines: Lines;
+  /** A command of a server or a call of HTTP is `answered`: it becomes an effect by its response. */
+  readonly kind: OutsideEffectKind | 'statement' | 'answered';
   canFailAfterward: boolean;
   isOpen: boolean;
 }
@@ -68,9 +68,9 @@ export class Attempt {
     return this.isStalled || (this.#canStall && this.#open !== undefined);
   }
 
-  /** The open effect, unless it is a command or a call of HTTP. */
-  get openWrite(): NoticedEffect | undefined {
-    return this.#open?.noticed;
+  /** The open effect, unless it has a response that can be lost. */
+  get unanswered(): object | undefined {
+    return this.#open?.kind === 'answered' ? undefined : this.#open;
   }
 
   get #open(): Effect | undefined {
@@ -94,11 +94,18 @@ export class Attempt {
     if (this.#hasEnded && this.#usedChannels.has(channel)) return false;
     if (!this.recordEffect(noticed)) return false;
 
-    this.#latest = { name: kind, lines: this.isDisturbed ? findLines() : [], noticed, canFailAfterward, isOpen: true };
+    // One line can open a file and then write to it.
+    const name = `${kind} ${canFailAfterward}`;
+    this.#latest = { name, lines: this.isDisturbed ? findLines() : [], kind, canFailAfterward, isOpen: true };
     this.#result = undefined;
     this.#ofCall.set(channel, this.#latest);
     this.#usedChannels.add(channel);
     return true;
+  }
+
+  addStatement(name: string, lines: Lines): void {
+    this.#latest = { name, lines, kind: 'statement', canFailAfterward: false, isOpen: true };
+    this.#result = undefined;
   }
 
   /** If a package sends a further command before the user's code continues, the response to that one takes the place of the first. */
@@ -107,7 +114,7 @@ export class Attempt {
     let own: Effect | undefined;
     return (name) => {
       if (name !== undefined && own === undefined) {
-        own = { name, lines: [], noticed: undefined, canFailAfterward: true, isOpen: true };
+        own = { name, lines: [], kind: 'answered', canFailAfterward: true, isOpen: true };
         this.#latest = own;
       }
       this.addResult('socket', this.#latest === (own ?? earlier));
@@ -118,7 +125,7 @@ export class Attempt {
   addResult(kind: OutsideEffectKind, isResponse = false): void {
     const effect = this.#open;
     if (effect === undefined || this.#result?.isResponse) return;
-    if (kind === effect.noticed?.kind && !effect.canFailAfterward) return;
+    if (kind === effect.kind && !effect.canFailAfterward) return;
     const result = { kind, isResponse };
     this.#result = result;
     realSetImmediate(() => {

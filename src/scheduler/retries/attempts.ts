@@ -32,6 +32,7 @@ export class Attempts implements EffectListener {
   /** Create it before the program loads, because a module can keep a function of `node:fs`. */
   constructor(sites: Sites) {
     this.#sites = sites;
+    this.#watchResults();
     for (const kind of outsideEffectKinds) this.#watchSynchronousCalls(kind);
   }
 
@@ -51,14 +52,6 @@ export class Attempts implements EffectListener {
     return { ...result, isInterrupted: attempt.isInterrupted };
   }
 
-  /** Call it before the first disturbed attempt of a job whose library has this class. */
-  prepare(promiseClass: PromiseConstructor): void {
-    if (this.#patched.has(promiseClass)) return;
-    this.#patched.add(promiseClass);
-    this.#watchReactions(promiseClass);
-    this.#results.enable();
-  }
-
   isFollowed(): boolean {
     return this.#context.getStore() !== undefined;
   }
@@ -73,7 +66,7 @@ export class Attempts implements EffectListener {
 
   onCommand(protocol: UnderstoodProtocol, socket: NodeSocket, readBytes: () => Buffer): Buffer | undefined {
     const attempt = this.#context.getStore()!;
-    if (attempt.openWrite === undefined || socket.connecting) return undefined;
+    if (attempt.unanswered === undefined || socket.connecting) return undefined;
     const failure = planFailure(protocol, readBytes(), socket);
     return failure !== undefined && attempt.fail(this.#findLines) ? failure() : undefined;
   }
@@ -81,6 +74,16 @@ export class Attempts implements EffectListener {
   expectResponse(): ResponseListener | undefined {
     const attempt = this.#context.getStore();
     return attempt?.isDisturbed ? attempt.expectResponse() : undefined;
+  }
+
+  addStatement(name: string): void {
+    const attempt = this.#context.getStore();
+    if (attempt?.isDisturbed) attempt.addStatement(name, this.#findLines());
+  }
+
+  failStatement(): boolean {
+    const attempt = this.#context.getStore();
+    return attempt?.unanswered !== undefined && attempt.fail(this.#findLines);
   }
 
   suspend(awaited: unknown): unknown {
@@ -100,20 +103,24 @@ export class Attempts implements EffectListener {
     this.#context.getStore()?.recover();
   }
 
-  readonly #results = createHook({
-    init: (id, type) => {
+  /** Node.js aborts if the first hook for promises is enabled while a reaction runs, so this can't wait for a job. */
+  #watchResults(): void {
+    const init = (id: number, type: string): void => {
       const kind = kindsOfResources.get(type);
       const attempt = kind && this.#context.getStore();
       if (attempt?.isDisturbed) this.#resources.set(id, { attempt, kind: kind! });
-    },
-    before: (id) => {
+    };
+    const before = (id: number): void => {
       const resource = this.#resources.get(id);
       resource?.attempt.addResult(resource.kind);
-    },
-  });
+    };
+    createHook({ init, before, trackPromises: false }).enable();
+  }
 
   /** Lets the reactions that the user's code adds within an attempt be interrupted too. */
-  #watchReactions(promiseClass: PromiseConstructor): void {
+  watchReactions(promiseClass: PromiseConstructor): void {
+    if (this.#patched.has(promiseClass)) return;
+    this.#patched.add(promiseClass);
     intercept(promiseClass.prototype, 'then', (then, promise, [onFulfilled, onRejected]) => {
       const attempt = this.#context.getStore();
       const lines = attempt?.isDisturbed ? this.#sites.findLinesOfReaction() : undefined;
@@ -136,9 +143,9 @@ export class Attempts implements EffectListener {
       intercept(process.getBuiltinModule(module)!, name, (call, self, args) => {
         const attempt = this.#context.getStore();
         if (!attempt?.isDisturbed || this.#isInSynchronousCall) return Reflect.apply(call, self, args);
-        const earlier = attempt.openWrite;
+        const earlier = attempt.unanswered;
         const result = this.#callSynchronously(() => Reflect.apply(call, self, args));
-        const hasOwnEffect = attempt.openWrite !== earlier;
+        const hasOwnEffect = attempt.unanswered !== earlier;
         if (hasOwnEffect && this.#sites.hasUserCodeOnStack() && attempt.fail(this.#findLines)) throw createError(kind);
         return result;
       });

@@ -22,7 +22,7 @@ export function startInjecting(thread: WatchedThread, plan: RetryPlan): void {
     job.record(canRunAgain ? 'chosen' : 'onlyOnce', test);
     if (!canRunAgain || plan.kind === 'undisturbed') return undefined;
 
-    attempts.prepare(job.promiseClass);
+    attempts.watchReactions(job.promiseClass);
     const disturbed = new DisturbedJob(job, test, attempts);
     return plan.kind === 'sweep' ? disturbed.sweep(plan.spared) : disturbed[plan.kind](plan.effect);
   };
@@ -31,6 +31,8 @@ export function startInjecting(thread: WatchedThread, plan: RetryPlan): void {
     follow: (job) => attempts.follow(job),
     suspend: (awaited) => attempts.suspend(awaited),
     expectResponse: () => attempts.expectResponse(),
+    addStatement: (name) => attempts.addStatement(name),
+    failStatement: () => attempts.failStatement(),
     resume: () => attempts.resume(),
     recover: () => attempts.recover(),
     startTest: (name) => firstJobs.startTest(name),

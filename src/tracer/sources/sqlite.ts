@@ -18,11 +18,15 @@ export interface SqliteLibrary {
   fileOf(database: object): string;
   /** The original method of a prepared statement. */
   readonly columns: Method;
+  /** The properties of its error for a database that another connection has locked. */
+  readonly busyFields: object;
 }
 
 export interface Hooks<Call> {
   /** For a method that runs a statement. */
   readonly start?: (self: object, args: readonly unknown[]) => Call | undefined;
+  /** Under `explore --retry`, it can return an error that the method throws without running. */
+  readonly refuse?: ((call: Call) => Error | undefined) | undefined;
   readonly succeed: (call: Call, result: unknown) => void;
   readonly fail: (call: Call, error: unknown) => void;
   /** It is not called if the method throws. */
@@ -56,6 +60,7 @@ function reportBuiltIn(listener: LoadListener): void {
     isInTransaction: (database) => (database as DatabaseSync).isTransaction,
     fileOf: (database) => apply(location, database, []) ?? '',
     columns: sqlite.StatementSync.prototype.columns,
+    busyFields: { code: 'ERR_SQLITE_ERROR', errcode: 5, errstr: 'database is locked' },
   });
 }
 
@@ -69,6 +74,7 @@ function reportAddon(listener: LoadListener, addon: unknown): void {
     isInTransaction: (database) => (database as { readonly inTransaction: boolean }).inTransaction,
     fileOf: (database) => (dataProperty(database, 'memory') ? '' : `${dataProperty(database, 'name')}`),
     columns: dataProperty(statements, 'columns') as Method,
+    busyFields: { name: 'SqliteError', code: 'SQLITE_BUSY' },
   });
 }
 
@@ -83,7 +89,7 @@ function hasFlag(database: unknown, name: string): boolean {
 }
 
 /** Unlike `observe`, it also shows the error of a call. */
-export function wrapMethod<Call>(prototype: object, name: PropertyKey, { start, succeed, fail, after }: Hooks<Call>): void {
+export function wrapMethod<Call>(prototype: object, name: PropertyKey, { start, refuse, succeed, fail, after }: Hooks<Call>): void {
   const noteError = (call: Call | undefined, error: unknown): void => {
     if (isObject(error)) thrownInWrappers.add(error);
     if (call !== undefined) fail(call, error);
@@ -96,6 +102,8 @@ export function wrapMethod<Call>(prototype: object, name: PropertyKey, { start, 
         const limit = raiseLimit();
         let result: unknown;
         try {
+          const refusal = call && refuse && guarded(part, refuse, call);
+          if (refusal) throw refusal;
           result = apply(original, this, args);
         } catch (error) {
           guarded(part, noteError, call, error);

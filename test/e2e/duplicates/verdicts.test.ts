@@ -102,6 +102,27 @@ it('gives a route with a race in a variable that verdict, unless a comment silen
   expect(code).toBe(1);
 });
 
+it('does not pass a route whose concurrent requests both had an effect that the later one lacks, and names its line', async () => {
+  const cwd = makeProject({
+    'app.mjs': `import { appendFile } from 'node:fs/promises';
+      import { DatabaseSync } from 'node:sqlite';
+      import { post, serve } from './serve.mjs';
+      const db = new DatabaseSync(':memory:');
+      db.exec('CREATE TABLE sent (route text PRIMARY KEY)');
+      async function send(route, isAlways) {
+        const isSent = db.prepare('SELECT route FROM sent WHERE route = ?').get(route);
+        if (isAlways || !isSent) await appendFile('outbox', 'mail');
+        await new Promise((resolve) => setTimeout(resolve, 50));
+        db.prepare('INSERT INTO sent (route) VALUES (?) ON CONFLICT (route) DO UPDATE SET route = excluded.route').run(route);
+      }
+      const url = await serve({ once: () => send('once', false), always: () => send('always', true) });
+      for (const path of ['once', 'always']) await post(url + '/' + path);`,
+  });
+  const { routes } = JSON.parse((await launchHere(cwd, ['explore', '--duplicate', '--json', 'app.mjs'])).stdout);
+  expect(routes[0]).toMatchObject({ reasonCode: 'calledTwice', repeats: [{ message: 'a change of the file outbox', place: { line: 8 } }] });
+  expect(routes[1]).not.toHaveProperty('repeats');
+});
+
 it('finds a race that ends in an uncaught error, and repeats the requests that the program sends from there on', async () => {
   const cwd = makeProject({
     'app.mjs': `import { createServer } from 'node:http';

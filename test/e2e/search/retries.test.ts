@@ -137,6 +137,15 @@ assert.equal(fs.readdirSync('out').length, 1);`);
   expect(report.jobs[0].story[0].message).toMatch(/got an error after a change of the file order/);
 });
 
+it('lets the statement of SQLite that follows another one fail', async () => {
+  const { report } = await verdictsOf(`const db = new (await import('node:sqlite')).DatabaseSync('shop.db');
+db.exec('CREATE TABLE orders (id); CREATE TABLE done (id)');
+const count = (table) => db.prepare('SELECT id FROM ' + table).all().length;
+await runJob('job', async () => { if (count('done') === 0) for (const table of ['orders', 'done']) db.exec('INSERT INTO ' + table + ' VALUES (1)'); });
+assert.equal(count('orders'), 1);`);
+  expect(report.jobs[0].story[0].message).toMatch(/got an error after INSERT orders/);
+});
+
 it('stalls after an effect that no error can follow, and then runs no catch block', async () => {
   const { report } = await verdictsOf(`fs.mkdirSync('out'); let isDone = false;
 await runJob('job', async () => { if (isDone) return; try { await fs.promises.mkdtemp('out/order'); } catch {} isDone = true; });

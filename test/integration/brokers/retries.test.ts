@@ -80,15 +80,20 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
   });
 
   it.each([
-    ['a subclass of UnrecoverableError', 'givingUp', {}, 'notRepeated'],
-    ['a back-off of -1', 'stored', { backoff: { type: 'never' } }, 'notRepeated'],
-    ['the last start of maxStartedAttempts', 'stored', { maxStartedAttempts: 1 }, 'onlyOnce'],
-  ])('does not retry after %s, as BullMQ does not', async (_, handler, settings, reasonCode) => {
-    expect(await search('bullmq', handler, '3', JSON.stringify(settings))).toMatchObject({ reasonCode, story: [] });
+    ['a subclass of UnrecoverableError', 'givingUp', {}, { verdict: 'no failure', repeats: [] }],
+    ['a back-off of -1', 'stored', { backoff: { type: 'never' } }, { verdict: 'no failure', repeats: [] }],
+    ['the last start of maxStartedAttempts', 'stored', { maxStartedAttempts: 1 }, { reasonCode: 'onlyOnce' }],
+  ])('does not retry after %s, as BullMQ does not', async (_, handler, settings, expected) => {
+    expect(await search('bullmq', handler, '3', JSON.stringify(settings))).toMatchObject(expected);
   });
 
   it('accuses no job whose retry has outrun its lock', async () => {
     expect(await search('bullmq', 'locked')).toMatchObject({ verdict: 'not checked', reasonCode: 'lock' });
+  });
+
+  it('knows that a job with a circular result has failed, also if the program then exits', async () => {
+    const { out } = await launch(['run', '--level=full'], ['circular.mjs']);
+    expect((await launchHere(cwd, ['flows', out])).stdout).toMatch(/circular\/run .* failed /);
   });
 
   it('says in a plain run what a retry has repeated, and that it has failed on its own row', async () => {

@@ -35,7 +35,9 @@ export async function judgeJob(name: string, search: Search): Promise<Judgement>
     if (run.ended !== 0 && !(run === sweep && hasPassed)) return narrowDown(run, search);
     sweeps.push(run.trace);
     const lost = jobsOfKind(run.trace, name).flatMap(({ injections }) => injections.flatMap(({ effect }) => effect || []));
-    if (lost.length === 0 || !hasUnreachedEffects(name, undisturbed.trace, sweeps)) return judgePassed(name, sweeps);
+    // An error that the library does not retry ends the job before it has run twice.
+    const isComplete = hasRunTwice(name, sweeps) && !hasUnreachedEffects(name, undisturbed.trace, sweeps);
+    if (lost.length === 0 || isComplete) return judgePassed(name, sweeps);
     spared.push(...lost);
     run = await runs.run({ kind: 'sweep', job: name, spared });
   }
@@ -53,8 +55,12 @@ async function narrowDown(ownSweep: RetryRun, search: Search): Promise<Doubt | C
 }
 
 function judgePassed(name: string, sweeps: readonly Trace[]): Judgement {
-  const hasRunTwice = jobsOfKind(sweeps[0]!, name).some(({ attempts, injections }) => injections.length > 0 && attempts.length > 1);
-  return hasRunTwice ? { kind: 'passed', sweeps } : { kind: 'doubt', reason: 'notRepeated' };
+  return hasRunTwice(name, sweeps) ? { kind: 'passed', sweeps } : { kind: 'doubt', reason: 'notRepeated' };
+}
+
+function hasRunTwice(name: string, sweeps: readonly Trace[]): boolean {
+  const jobs = sweeps.flatMap((trace) => jobsOfKind(trace, name));
+  return jobs.some(({ attempts, injections }) => injections.length > 0 && attempts.length > 1);
 }
 
 /** Undefined unless all failures are of tests that have a disturbed job. Any job can have caused another failure. */

@@ -105,6 +105,11 @@ export class Handling implements CallObserver {
     this.settle(outcome === 'succeeded' ? 'unknown' : outcome);
   }
 
+  /** The library can't store what the handler has returned. That is a failure, also if the thread ends before the library's verdict. */
+  refuseResult(error: unknown): void {
+    if (this.#handlerEnd?.outcome === 'succeeded') this.#handlerEnd = { outcome: 'failed', error };
+  }
+
   /** The library or the caller no longer waits for the handler. */
   expire(): void {
     if (this.#hasEnded || this.#hasExpired || this.#handlerEnd !== undefined) return;

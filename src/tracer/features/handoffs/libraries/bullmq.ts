@@ -1,6 +1,7 @@
 // BullMQ. The time at which a job was created is a part of its id, so an add that the queue drops as a duplicate links nothing.
 
 import type { Retries } from '../../../../model/schedule/retries.ts';
+import { nameError } from '../../../base/describeError.ts';
 import { getPrototypeOf } from '../../../base/intrinsics.ts';
 import { dataProperty, isObject } from '../../../base/properties.ts';
 import { makeRoom } from '../../../base/refusals.ts';
@@ -124,7 +125,13 @@ export const bullmq: Library = {
       values: 'this, job',
       start(handoffs, [worker, job]: [Queue, Job]) {
         moved.add(job);
-        return { fulfilled: () => handoffs.find(worker, job)?.settle('succeeded') };
+        return {
+          fulfilled: () => handoffs.find(worker, job)?.settle('succeeded'),
+          rejected(error) {
+            // JSON gives this error for a circular result. After an error of the connection, the worker stores the result again.
+            if (nameError(error) === 'TypeError') handoffs.find(worker, job)?.refuseResult(error);
+          },
+        };
       },
     },
     {

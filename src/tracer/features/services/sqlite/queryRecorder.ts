@@ -20,6 +20,7 @@ import { noteOmitted, slowNs } from '../commandRecorder.ts';
 import { commandStacksOf } from '../commandStacks.ts';
 import { contentsOf } from '../content/contentRecorder.ts';
 import { unnamed } from '../decoder.ts';
+import { InjectedStatements } from './injectedStatements.ts';
 import { type Connection, type Execution, nameQuery, pragma, type Query } from './query.ts';
 import { addResult, draftOf, rowsOf } from './queryContent.ts';
 
@@ -40,6 +41,8 @@ const notableRate = { perSecond: 100, burst: 1000 };
 const { round } = Math;
 
 export class QueryRecorder {
+  /** Set only under `explore --retry`. */
+  readonly injected: InjectedStatements | undefined;
   readonly #tracer: Tracer;
   readonly #budget: RequestBudget;
   readonly #notableBudget: RequestBudget;
@@ -50,6 +53,7 @@ export class QueryRecorder {
     const note = (): void =>
       noteOmitted(tracer.recorder, 'Under load, the lanes of SQLite show only samples of its statements and transactions.');
     this.#tracer = tracer;
+    this.injected = tracer.contract.hasInjector ? new InjectedStatements(tracer.contract) : undefined;
     this.#budget = new RequestBudget(note, usualRate);
     this.#notableBudget = new RequestBudget(note, notableRate);
   }

@@ -109,9 +109,14 @@ export class SqliteClasses {
   }
 
   #wrap(prototype: object, name: PropertyKey, hooks: Pick<Hooks<Call>, 'start' | 'after'>): void {
+    const { injected } = this.#recorder;
     wrapMethod(prototype, name, {
       ...hooks,
-      succeed: (call, result) => this.#recorder.end(call, result, ''),
+      refuse: injected && ((call) => injected.refuse(call.query)),
+      succeed: (call, result) => {
+        this.#recorder.end(call, result, '');
+        injected?.noteSuccess(call.query);
+      },
       fail: (call, error) => this.#recorder.end(call, undefined, codeOfError(error)),
     });
   }
