@@ -14,7 +14,7 @@ import { topicOf } from '../../sources/topics.ts';
 import { ChunkTimes } from '../requests/chunkTimes.ts';
 import { createNameLimit, normalizePath, urlPathOf } from '../requests/frameworkRoutes.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
-import { CallBodies, type CallBody } from './callBodies.ts';
+import { type CallBody, followCallBody } from './callBodies.ts';
 import { CallQueues } from './callQueues.ts';
 import { CallTargets, type Target } from './callTargets.ts';
 import { followUndiciPools, queuedInAgent } from './queueSizes.ts';
@@ -41,7 +41,6 @@ export const outgoingCalls: Feature = { name: 'outgoing calls', level: 'watch', 
 
 function recordCalls(tracer: Tracer): Listening {
   const { recorder, contract } = tracer;
-  const bodies = new CallBodies(tracer);
   const calls = new SafeWeakMap<HttpCall, Call>();
   /** By socket: the start of the call that waits for it to connect. */
   const connecting = new SafeWeakMap<object, number>();
@@ -63,7 +62,7 @@ function recordCalls(tracer: Tracer): Listening {
       const hasCause = activity !== undefined && recorder.hasFullDetail;
       if (hasCause) topicOf('callStarted').publish();
       const onResponse = findInjector(contract)?.expectResponse();
-      const body = hasCause ? bodies.follow(http, startNs) : undefined;
+      const body = hasCause ? followCallBody(tracer, http, startNs) : undefined;
       calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs, body) : undefined, body, onResponse, status: 0 });
       if (http.limitedAgent) queues.add(http.limitedAgent, http.host, queuedInAgent);
       queues.onCall(http.host, activity === undefined ? 0 : startNs);
