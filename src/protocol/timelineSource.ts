@@ -5,6 +5,7 @@
 
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Histories } from '../analysis/left/history.ts';
+import type { UncalledFunctions } from '../analysis/workload/exercisedFunctions.ts';
 import type { Diagram, DiagramOptions, DiagramSlice, Extent } from '../layout/diagram/diagram.ts';
 import type { Row, RowItem, Tile, TileRequest } from '../layout/geometry.ts';
 import { maxPinnedRows, type RowOptions, type RowSubject, type SwimLanes } from '../layout/rows/rowLayout.ts';
@@ -281,6 +282,8 @@ export interface Overview {
   readonly declared?: { readonly command: string; readonly range: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null };
   /** Set if `title` names the tests of this command. */
   readonly command?: string;
+  /** Only for a run that has ended with 0. */
+  readonly uncalled?: UncalledFunctions;
   /** Set if the trace is from another tool. It has no `ended`. */
   readonly isImported?: true;
   readonly isSimulated?: true;

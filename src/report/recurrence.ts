@@ -1,7 +1,7 @@
 // Decides whether a run has met the condition of an earlier finding again, so that the finding is gone if that run lacks it.
 
 import type { Finding } from '../analysis/findings/finding.ts';
-import type { ExercisedFunction } from '../analysis/workload/exercisedFunctions.ts';
+import type { ExercisedFunction, UncalledFunctions } from '../analysis/workload/exercisedFunctions.ts';
 
 export type { ExercisedFunction };
 
@@ -25,6 +25,11 @@ export function hasRecurred(exercised: readonly ExercisedFunction[], finding: Na
   const isMet = ({ condition }: ExercisedFunction): boolean =>
     condition === recursWith || (recursWith === 'call' && condition === 'overlap');
   return exercised.some((each) => isMet(each) && isSubjectOf(each, finding));
+}
+
+/** Whether a run has loaded the file of a finding, and has called its function if that is async and still exists. */
+export function hasReached(uncalled: UncalledFunctions, { file, name }: NamedFinding): boolean {
+  return file === '' || (Object.hasOwn(uncalled, file) && !uncalled[file].includes(name));
 }
 
 export function keyOfFinding({ rule, file, name }: NamedFinding): string {

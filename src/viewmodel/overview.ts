@@ -3,6 +3,7 @@
 import { openingOf } from '../analysis/declared.ts';
 import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { verdictOf } from '../analysis/simulation.ts';
+import { findUncalledFunctions } from '../analysis/workload/exercisedFunctions.ts';
 import type { RowLayout } from '../layout/rows.ts';
 import { earlierStartsOf } from '../layout/threads/earlierStarts.ts';
 import { isRoleName } from '../model/source/factProbes.ts';
@@ -79,6 +80,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     isPartial,
     numbering,
     ended: header.ended === null ? null : describeEnd(trace),
+    ...(ending === 'succeeded' && { uncalled: findUncalledFunctions(trace) }),
     ...(header.imported && { isImported: true }),
     ...(isSimulated(header) && { isSimulated: true }),
     ...(header.hasVariables && { hasVariables: true }),

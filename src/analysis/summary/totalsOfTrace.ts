@@ -25,7 +25,7 @@ export function totalsOfTrace(trace: Trace): RunTotals {
       slices: trace.slices.count,
       waits: trace.waits.count,
       events: trace.events.count,
-      importedSpans: trace.spans.kind.filter((kind) => kind === spanCode.imported).length,
+      importedSpans: Array.from(trace.spans.kind).filter((kind) => kind === spanCode.imported).length,
     },
     runningNs: runningOf(trace),
     groups: groupsOf(trace),

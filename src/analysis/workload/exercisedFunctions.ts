@@ -2,6 +2,7 @@
 
 import { activityCode, functionCodes, servedCodes, spanCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { siteKinds } from '../../model/facts/sites.ts';
 import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -20,6 +21,8 @@ export interface ExercisedFunction {
   /** `overlap` includes `call`. */
   readonly condition: Recurrence;
 }
+
+export type UncalledFunctions = Readonly<Record<string, readonly string[]>>;
 
 /** Only the latest requests count, because a live trace is read again and again. */
 const maxRequests = 1000;
@@ -53,6 +56,19 @@ export function findExercisedFunctions(trace: Trace, isCounted: (thread: ThreadI
     })),
   );
   return [...functions, ...findAnsweredRequests(trace, isCounted)];
+}
+
+/** For each file with recorded code, the names of its async functions that no thread has called. O(tasks + sources). */
+export function findUncalledFunctions({ sources, strings, tasks }: Trace): UncalledFunctions {
+  const keyOf = (source: SourceIndex): string => `${sources.file[source]} ${sources.name[source]}`;
+  const called = new Set(Array.from(new Set(tasks.source), keyOf));
+  const byFile = new Map<string, string[]>();
+  for (let source = 1; source < sources.count; source++) {
+    const names = entryOf(byFile, strings[sources.file[source]], () => []);
+    const isAsync = siteKinds[sources.kind[source]] === 'async function';
+    if (isAsync && !called.has(keyOf(source))) names.push(strings[sources.name[source]]);
+  }
+  return Object.fromEntries(byFile);
 }
 
 /** Undefined for a job or a message, whose name says nothing about its input. */

@@ -6,17 +6,22 @@
 
 import type { Severity } from '../../analysis/findings/finding.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
-import { type ExercisedFunction, hasRecurred, type NamedFinding, withoutMatches } from '../../report/recurrence.ts';
+import { type ExercisedFunction, hasRecurred, keyOfFinding, type NamedFinding, withoutMatches } from '../../report/recurrence.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
 
-/** `whole`: the program has ended by itself and without a failure, and was recorded in full. In other runs, a missing finding is gone only if its condition has recurred. */
+/**
+ * `whole`: the program has ended by itself and without a failure, and was recorded in full. A missing finding is then gone if its code has
+ * run. In other runs, it is gone only if its condition has recurred.
+ */
 export type Extent = 'running' | 'part' | 'whole';
 
 export interface RunCheck {
   readonly findings: readonly NamedFinding[];
   readonly extent: Extent;
   readonly exercised?: readonly ExercisedFunction[] | undefined;
+  /** The keys of the findings of other runs whose code has run. */
+  readonly reached?: readonly string[] | undefined;
 }
 
 const maxNamed = 3;
@@ -30,11 +35,12 @@ const severityTexts: Readonly<Record<Severity, string>> = {
 /** `time`: the sentences on the times of the runs. Null without them if neither run has findings. */
 export function describeChanges(
   before: readonly NamedFinding[],
-  { findings, extent, exercised = [] }: RunCheck,
+  { findings, extent, exercised = [], reached = [] }: RunCheck,
   time: string | null = null,
 ): string | null {
   if (before.length + findings.length === 0) return describeTime(time);
-  const isGone = (finding: NamedFinding): boolean => extent === 'whole' || hasRecurred(exercised, finding);
+  const hasRun = (finding: NamedFinding): boolean => extent === 'whole' && reached.includes(keyOfFinding(finding));
+  const isGone = (finding: NamedFinding): boolean => hasRun(finding) || hasRecurred(exercised, finding);
   const { gone = [], unseen = [] } = Object.groupBy(withoutMatches(before, findings), (finding) => (isGone(finding) ? 'gone' : 'unseen'));
   const added = withoutMatches(findings, before);
 

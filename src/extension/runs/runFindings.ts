@@ -6,8 +6,10 @@ import { hasErrors } from '../../protocol/runStory.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import {
   type ExercisedFunction,
+  hasReached,
   hasRecurred,
   isSubjectOf,
+  keyOfFinding,
   type NamedFinding,
   nameFinding,
   withoutMatches,
@@ -28,10 +30,13 @@ type Entry = readonly [
   extent?: Extent,
   exercised?: readonly ExercisedFunction[],
   untested?: readonly NamedFinding[],
+  reached?: readonly string[],
 ];
 
 const stateKey = 'runFindings';
 const maxEntries = 500;
+/** A run is compared with the one before it, whose findings are among the latest. */
+const maxReached = 100;
 /** Takes a fraction of a second. Larger traces are analyzed only on request. */
 export const maxRecordsInBackground = 200_000;
 
@@ -63,8 +68,8 @@ export class RunFindings implements vscode.Disposable {
 
   /** Null if the trace was not analyzed. */
   checkOf(run: ListedRun): RunCheck | null {
-    const [, , , , extent, exercised] = this.#known.get(keyOf(run)) ?? [];
-    return extent === undefined ? null : { findings: this.of(run), extent, exercised };
+    const [, , , , extent, exercised, , reached] = this.#known.get(keyOf(run)) ?? [];
+    return extent === undefined ? null : { findings: this.of(run), extent, exercised, reached };
   }
 
   /** The findings from before a restart by a watcher, whose code has not run again since. */
@@ -93,7 +98,7 @@ export class RunFindings implements vscode.Disposable {
 
   /** @param file - path of the trace */
   set(file: string, findings: readonly Finding[], overview: Overview, exercised: readonly ExercisedFunction[] = []): void {
-    const { durationNs, title, declared } = overview;
+    const { durationNs, title, declared, uncalled } = overview;
     const run = readRunAt(file);
     if (run === null) return;
     const kinds = findings.map(nameFinding);
@@ -101,12 +106,29 @@ export class RunFindings implements vscode.Disposable {
     const relevant = exercised.filter((each) => awaited.some((finding) => isSubjectOf(each, finding)));
     const absent = withoutMatches(recurringOf(this.#known.get(keyOf(run))), kinds);
     const untested = absent.filter((finding) => !hasRecurred(exercised, finding));
+    const reached = uncalled === undefined ? [] : this.#reachedBy(run, uncalled);
     const isWhole = run.manifest?.ended !== undefined && run.manifest.excerpt === undefined;
-    const entry: Entry = [keyOf(run), kinds, isWhole ? durationNs : null, declared ? title : null, extentOf(overview), relevant, untested];
+    const entry: Entry = [
+      keyOf(run),
+      kinds,
+      isWhole ? durationNs : null,
+      declared ? title : null,
+      extentOf(overview),
+      relevant,
+      untested,
+      reached,
+    ];
     if (JSON.stringify(this.#known.get(keyOf(run))) === JSON.stringify(entry)) return;
     this.#known.set(keyOf(run), entry);
     void this.#state.update(stateKey, [...this.#known.values()].slice(-maxEntries));
     this.#changed.fire();
+  }
+
+  #reachedBy(run: ListedRun, uncalled: NonNullable<Overview['uncalled']>): readonly string[] {
+    const others = [...this.#known.values()].filter(([key]) => key !== keyOf(run));
+    const findings = others.flatMap(([, own, , , , , untested = []]) => [...own, ...untested]);
+    const latest = findings.filter((finding) => hasReached(uncalled, finding)).slice(-maxReached);
+    return [...new Set(latest.map(keyOfFinding))];
   }
 
   /** Analyzes one trace at a time, and each at most once. */

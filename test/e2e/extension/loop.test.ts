@@ -117,14 +117,15 @@ it('Restart in the status bar ends the program and starts it again', async () =>
   expect((await w.nextRun()).args).toEqual([w.path('slow.ts')]);
 });
 
-it('the timeline of a run says which findings of the last one are gone, and compares the two with the earlier one as A', async () => {
+it('the timeline of a run says which findings of the last one it lacks, and compares the two with the earlier one as A', async () => {
   const w = openWindow();
   const before = await w.startRun('wrong.ts');
   await before.end('wrong', { ...startedOn(1), ended: { atNs: 2e9, code: 1, signal: null } });
   const after = await w.startRun('wrong.ts');
   await after.end('words', startedOn(2));
   const page = await w.timeline();
-  await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · gone: .*warning in hang/);
+  // The later trace is that of other code, so it does not show that anything is gone.
+  await expect.poll(async () => (await page.last('sinceLastRun')).text).toMatch(/^Since the last run · not seen again: .*warning in hang/);
   page.send({ kind: 'compareWithLast' });
   await until(w.comparison);
   for (const name of ['A: ', 'B: ']) await w.comparison().click(name);
