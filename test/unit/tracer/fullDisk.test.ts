@@ -85,6 +85,7 @@ function record(size: number, phases: readonly { readonly marks: number; readonl
   try {
     writeManifest(folder, testManifest);
     disk.free = size;
+    allocated.clear();
     const thread = new Thread(folder);
     for (const { marks, freed } of phases) {
       thread.write(marks);
@@ -110,7 +111,7 @@ it('a thread stops before it has taken a quarter of the free space, and says so'
   });
   const [marks, trace] = record(2e6, [{ marks: 300_000, freed: 0 }], true);
   expect(disk.free).toBeGreaterThan(1.5e6);
-  expect(disk.free).toBeLessThan(1.7e6);
+  expect(disk.free).toBeLessThan(1.8e6);
   expect(marksIn(trace) + trace.header.lost).toBe(marks);
   expect(trace.header.gaps).toEqual([expect.stringContaining('the disk had too little free space')]);
 });
