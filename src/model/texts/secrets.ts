@@ -167,7 +167,7 @@ function maskShapes(text: string, kind: TextKind): string {
 
 /** A printed object has the names of the code, so the rule for the names of variables applies. */
 function maskQuotedField(all: string, start: string, name: string, value: string): string {
-  const isLabeled = patterns.endsWithLabel.test(name);
+  const isLabeled = patterns.endsWithLabel.test(name) && !start.includes('=>');
   return !isLabeled && value.length >= minSecretLength && namesSecretValue(name) ? start + mask : all;
 }
 

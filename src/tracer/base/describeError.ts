@@ -20,6 +20,11 @@ const maxReadLength = 4000;
 const maxCauses = 4;
 const maxNameLength = 128;
 const maxIssues = 8;
+/** `ENOENT`, `ERR_HTTP2_ERROR`, `card_declined` or `NoSuchKey`. */
+const wordsOfCode =
+  /^(?:[A-Z]{2,20}|[A-Z]+(?:[_.][A-Z\d]+)+|[a-z]{2,20}(?:[_.-][a-z]{1,20})*|[A-Z]{0,4}[a-z]{1,20}(?:[A-Z][a-z]{2,20})+|[A-Z][a-z]{2,20})$/;
+/** `23505` or `22P02`. Prisma's `P2002` and TypeScript's `TS2304` are alike. */
+const stateOfSql = /^(?:[\dA-Z]{5}|[A-Z]{2}\d{4})$/;
 const { isNativeError, isUint8Array } = util.types;
 const errorPrototype: object = Error.prototype;
 // Captured at startup, because the program may replace the getters.
@@ -77,17 +82,27 @@ export function readMessage(error: unknown): ErrorMessage {
 
 /** The code of an error, and what a database has named in it. Each is empty if the error lacks it. */
 export function namesIn(error: unknown): Readonly<Record<'errorCode' | 'table' | 'constraint', string>> {
+  const errorCode = codeIn(error);
+  // Each error of the Postgres protocol has this field.
+  if (dataProperty(error, 'severity') === undefined) return { errorCode, table: '', constraint: '' };
   return {
-    errorCode: nameIn(error, 'code'),
+    errorCode,
     table: nameIn(error, 'table') || nameIn(error, 'table_name'),
     constraint: nameIn(error, 'constraint') || nameIn(error, 'constraint_name'),
   };
 }
 
-/** A code or a name. Anything else in such a property can be data, which `--no-output` must not record. */
+/** A code is recorded before any failure, and so without the literals of the program. Its form must show that it is no input. */
+function codeIn(error: unknown): string {
+  const code = dataProperty(error, 'code');
+  if (typeof code === 'number') return String(code);
+  const name = nameIn(error, 'code');
+  return wordsOfCode.test(name) || stateOfSql.test(name) ? name : '';
+}
+
+/** Anything else in such a property can be data, which `--no-output` must not record. */
 function nameIn(error: unknown, property: string): string {
   const value = dataProperty(error, property);
-  if (typeof value === 'number') return String(value);
   return typeof value === 'string' && value.length <= maxNameLength && /^[\w.$-]+$/.test(value) ? value : '';
 }
 

@@ -156,3 +156,20 @@ it('a server that is killed later has the literals of packages in its messages, 
   const { trace } = await record(['server.cjs'], { node: process.execPath, cwd, out: join(cwd, 'run.ctrace') });
   expect(textsIn(trace)).toEqual(['Error: The customer … has no active plan']);
 });
+
+it('the crash of a worker, or of a child whose stderr is data, has only its literals if the parent prints nothing', async () => {
+  const source = `${inputOf} const { Worker, isMainThread } = require('node:worker_threads');
+    if (!isMainThread || process.argv[2]) throw new Error('no template for ' + inputOf('ecarG'));
+    new Worker(__filename).on('error', () => {});
+    require('node:child_process').execFile(process.execPath, [__filename, 'child'], () => {});`;
+  const bytes = readFileSync((await recordSource('parent.cjs', source)).trace, 'utf8');
+  expect(bytes.match(/Error: no template for (?:…|\w+)/g)).toEqual(Array(2).fill('Error: no template for …'));
+  expect(bytes).not.toContain('Grace');
+});
+
+it('an error keeps a code only if it has the form of one', async () => {
+  const codes = ['ENOENT', 'ERR_HTTP2_ERROR', 'card_declined', 'NoSuchKey', '22P02', 11000, 'q7Zk2LmX9vRt', '7294', 'XkQzLmPwRt'];
+  const source = `for (const code of ${JSON.stringify(codes)}) try { throw Object.assign(new Error(), { code, table: code }); } catch {}`;
+  const facts = recordedErrorsOf(loadTrace((await recordSource('codes.mjs', source)).trace).trace).map((error) => error.facts);
+  expect(facts.map(({ errorCode, table }) => errorCode + table)).toEqual([...codes.slice(0, 6).map(String), '', '', '']);
+});

@@ -30,6 +30,7 @@ it.each([
   ["{ auth: { user: 'ada', pass: 'swordfish' } }", "{ auth: { user: 'ada', pass: '***' } }"],
   ['{"pwd":"swordfish","dbPass":"swordfish"}', '{"pwd":"***","dbPass":"***"}'],
   ["Map(1) { 'signingKey' => 'swordfish' }", "Map(1) { 'signingKey' => '***' }"],
+  ["Map(1) { 'password' => 'swordfish' }", "Map(1) { 'password' => '***' }"],
   ['user=ada pass=swordfish', 'user=ada pass=***'],
   ["pass: 1234567, key: 'customer', bypass: 'caching'", "pass: 1234567, key: 'customer', bypass: 'caching'"],
 ])('a printed field is masked if its name is that of a secret: %s', (line, masked) => {

@@ -137,8 +137,8 @@ export class ErrorRecorder {
   }
 
   /** Returns the message of an error that the program may never print, for a record that is written now. */
-  reduceMessage(error: unknown): string {
-    return messageWriterOf(this.#tracer).reduceNow(holdMessage(error, this.#stackOf(error)));
+  reduceMessage(error: unknown, isThreadEnding: boolean): string {
+    return messageWriterOf(this.#tracer).reduceNow(holdMessage(error, this.#stackOf(error)), isThreadEnding);
   }
 
   #describe(id: number, depth: number, error: unknown, sites: readonly number[]): void {

@@ -74,13 +74,17 @@ export class MessageWriter {
     });
   }
 
-  /** The text for a record that can't be written again. It has what one more portion of the index finds. */
-  reduceNow(message: HeldMessage): string {
+  /** The text for a record that can't be written again. While the thread goes on, it has only what one more portion of the index finds. */
+  reduceNow(message: HeldMessage, isThreadEnding: boolean): string {
     let text = '';
-    this.#scan(portionLength, [message]);
-    keepingLastMatch(() => {
-      text = this.#reduce(message);
-    });
+    let mayImprove = true;
+    while (mayImprove) {
+      const { isComplete } = this.#scan(portionLength, [message]);
+      keepingLastMatch(() => {
+        text = this.#reduce(message);
+      });
+      mayImprove = isThreadEnding && !isComplete && text.includes(omission);
+    }
     return text;
   }
 

@@ -1,9 +1,11 @@
 // Records uncaught exceptions, unhandled rejections, signals and calls that end the process as marks.
 
+import { isMainThread } from 'node:worker_threads';
 import { codeOf, type MarkKind, markKinds } from '../../../model/vocabulary.ts';
 import { containedErrors, describeError, nameError } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
 import { notePrinted } from '../../base/printedTexts.ts';
+import { dataPipesOf } from '../../sources/dataPipes.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { handlesUncaughtErrors, hasFinished } from '../../sources/processEmit.ts';
 import { errorRecorderOf } from '../errors/errorRecorder.ts';
@@ -16,12 +18,14 @@ const maxFrames = 5;
 function installFailureMarks(tracer: Tracer): Listening {
   const { recorder, loading, stacks } = tracer;
   const { recordsOutput: recordsMessages, folder } = tracer.contract;
-  const reduceMessage = (error: unknown): string => errorRecorderOf(tracer).reduceMessage(error);
+  // The creator of a worker gets its error as an event, and a parent that reads a child's stderr may keep it to itself.
+  const printsCrash = isMainThread && !dataPipesOf(tracer).own.includes(2);
   const sitesOf = (error: unknown): readonly number[] =>
     guarded('failures', () => stacks.places?.find(error, recordsMessages, maxFrames).map((place) => stacks.sites.siteOf(place))) ?? [];
   const recordFailure = (kind: MarkKind, error: unknown, isCrash: boolean): void => {
     // A test runner reports an uncaught error as that of a test. A listener of the program may print nothing.
-    const isPrinted = isCrash || recorder.runsTests;
+    const isPrinted = (isCrash && printsCrash) || recorder.runsTests;
+    const reduceMessage = (each: unknown): string => errorRecorderOf(tracer).reduceMessage(each, isCrash);
     const describe = (each: unknown): string => {
       if (!recordsMessages) return nameError(each);
       return isPrinted ? describeError(each) : describeError(each, reduceMessage);
