@@ -49,7 +49,7 @@ const hostileErrors = `
     new (class extends Error { static name = { toString: log('name') }; get name() { console.log('own name'); } })('class'),
     { message: 'x', get stack() { console.log('stack'); }, get constructor() { console.log('constructor'); } },
     Object.assign(new Error('list'), { stack: Object.assign([1], { flatMap: log('flatMap') }) }),
-    null, Symbol('s'), 'text',
+    null, Symbol('reason'), 'text',
   ];
   process.on('unhandledRejection', () => {});
   for (const error of all) Promise.reject(error);
@@ -188,7 +188,7 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
           'object: x',
           'Error: list',
           'null',
-          'Symbol(s)',
+          'Symbol(reason)',
           'text',
         ].map((text) => `unhandledRejection: ${text}`),
       );
