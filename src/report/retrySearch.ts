@@ -15,6 +15,7 @@ export function retryParagraphs(report: RetryReport, linesAfter: (job: JobVerdic
     (undisturbedFailure?.output ?? '').split('\n').map((text): Line => ({ text, kind: 'error' })),
     ...withVerdict('unsafe').map((job) => [...unsafeLines(job), ...linesAfter(job)]),
     ...withVerdict('no failure').map((job) => [...passedLines(job), ...undisturbedLines(job)]),
+    withVerdict('no failure').length === 0 ? [] : [{ text: describeUnseenEffects() }],
     ...Array.from(Map.groupBy(withVerdict('not checked'), ({ reasonCode }) => reasonCode).values(), uncheckedLines),
     report.missing.map((text) => ({ text })),
     ...refusalParagraphs(report),
@@ -55,6 +56,10 @@ function passedLines({ name, repeats, injections = 0 }: JobVerdict): Paragraph {
   if (repeats.length === 0) return [{ text: result }];
   const text = `${result} ${t('These effects took place twice, which only your assertions can judge:')}`;
   return [{ text }, ...repeats.map((sentence) => lineOf(sentence, 'item'))];
+}
+
+function describeUnseenEffects(): string {
+  return t('The search misses an effect that looks like a read, such as a stored function with the name of a built-in one.');
 }
 
 function undisturbedLines({ undisturbed = [] }: JobVerdict): Paragraph {

@@ -19,7 +19,7 @@ export function findChangedKeys(trace: Trace, attempts: readonly SpanIndex[]): r
   const calls = numberActions(attempts, (span) => actionsOf(trace, span).filter((action) => keys.get(action.span)?.request));
   return [...Map.groupBy(calls, ({ action }) => `${keys.get(action.span)!.request} ${action.key}`).values()].flatMap((alike) => {
     const isOncePerAttempt = new Set(alike.map(({ attempt }) => attempt)).size === alike.length;
-    const earlier = alike.find(({ action }) => action.isEffect || trace.spans.status[action.span] === 0);
+    const earlier = alike.find(({ action }) => action.isEffect && (!action.isUncertain || trace.spans.status[action.span] === 0));
     // A handler that postpones its job, as for polling, runs again on purpose.
     if (!isOncePerAttempt || earlier === undefined || outcomeOfAttempt(trace, attempts[earlier.attempt - 1]) === 'skipped') return [];
 

@@ -15,6 +15,7 @@ import { allCallsOf } from '../attribution/mergedCalls.ts';
 import { startsOf } from '../attribution/startedSpans.ts';
 import { callersOf } from '../databases/races/callers.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { findAwaitedCommand } from './pipelines.ts';
 
 /** From the inside out, each line once. Empty if unknown. */
 export type Lines = readonly SourceIndex[];
@@ -23,7 +24,7 @@ export function linesOfSpan(trace: Trace, span: SpanIndex): Lines {
   const atNs = trace.spans.startNs.at(span);
   const command = commandOfSpan(trace).get(span);
   if (command === undefined) return distinct(trace, linesAbove(trace, trace.spans.task[span], atNs));
-  const [call] = allCallsOf(trace, command);
+  const [call] = allCallsOf(trace, findAwaitedCommand(trace, command));
   if (call === undefined) return distinct(trace, [command.source]);
   const callers = callersOf(trace, call, atNs).map(({ wait }) => trace.waits.source[wait] ?? 0);
   return distinct(trace, [command.source, call.returnedAt ?? 0, ...callers]);

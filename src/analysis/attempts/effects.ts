@@ -1,12 +1,13 @@
 // Lists what an attempt of a job has done to the outside.
 //
 // An **action** is whatever leaves the process and is not known to only read: a command of a database, a call of HTTP, a job that is added,
-// and under `explore --retry` also a write to another socket, a change of a file or a child process. It is an **effect** if it has taken
-// place: the command may have changed a row and was committed, the call has got a status below 400, or the queue has accepted the job as
+// and under `explore --retry` also a write to another socket, a change of a file or a child process. It is an **effect** if it may have taken
+// place: the command may have changed a row and was committed, the call has not failed to connect, or the queue has accepted the job as
 // new. The others have no response that says so, and always count.
 
 import { entryOf } from '../../model/entryOf.ts';
 import type { Observation } from '../../model/facts/observations.ts';
+import { isEffectOfCall } from '../../model/schedule/callEffects.ts';
 import { describeOutsideEffect } from '../../model/schedule/outsideEffects.ts';
 import { safeMethods } from '../../model/schedule/trials.ts';
 import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
@@ -26,6 +27,7 @@ import { sessionsOf } from '../databases/sessions/sessions.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Lines, linesOfFact, linesOfSpan, shapeOfSpan, textOfLine } from './effectLines.ts';
+import { findAwaitedCommand } from './pipelines.ts';
 
 export interface Action {
   /** `UPDATE customer`, `POST example.com/charges` */
@@ -39,7 +41,9 @@ export interface Action {
   readonly span: SpanIndex;
   readonly command?: Command;
   readonly isEffect: boolean;
-  /** When its success became known, which for a write is the response to its commit. Infinite without a success. */
+  /** Set for a call with a status of 400 or more, or without a response. Only its server knows whether it has changed something. */
+  readonly isUncertain?: boolean;
+  /** When its outcome became known, which for a write is the response to its commit. Infinite if it has had none. */
   readonly doneNs: Nanoseconds;
 }
 
@@ -69,12 +73,12 @@ function actionOfSpan(trace: Trace, span: SpanIndex): Action | undefined {
   return facts && { ...facts, span, ...identify(trace, shapeOfSpan(trace, span), linesOfSpan(trace, span)) };
 }
 
-type Facts = Pick<Action, 'name' | 'command' | 'isEffect' | 'doneNs'>;
+type Facts = Pick<Action, 'name' | 'command' | 'isEffect' | 'isUncertain' | 'doneNs'>;
 
 function factsOfCommand(trace: Trace, command: Command): Facts | undefined {
   if (!isChangingCommand(trace, command)) return undefined;
   const commit = sessionsOf(trace).get(command)?.commit ?? null;
-  const doneNs = commit === null ? Infinity : endedAt(trace, commit);
+  const doneNs = commit === null ? Infinity : endedAt(trace, findAwaitedCommand(trace, commit));
   return { name: nameOfWrite(trace, command), command, isEffect: commit !== null && mayHaveChanged(trace, command), doneNs };
 }
 
@@ -118,9 +122,12 @@ function actionOfFact(trace: Trace, fact: Observation<'outsideEffect'>): Action 
 function factsOfCall(trace: Trace, span: SpanIndex): Facts | undefined {
   const { spans, strings } = trace;
   const name = strings[spans.name[span]];
-  if (safeMethods.includes(name.split(' ', 1)[0])) return undefined;
-  const isEffect = spans.status[span] > 0 && spans.status[span] < firstErrorStatus;
-  return { name, isEffect, doneNs: isEffect ? (callAnswersOf(trace).get(span) ?? spans.endNs.at(span)) : Infinity };
+  const [method] = name.split(' ', 1);
+  if (safeMethods.includes(method)) return undefined;
+  if (!isEffectOfCall(method, strings[spans.detail[span]])) return { name, isEffect: false, doneNs: Infinity };
+  const isUncertain = spans.status[span] === 0 || spans.status[span] >= firstErrorStatus;
+  const doneNs = callAnswersOf(trace).get(span) ?? spans.endNs.at(span);
+  return { name, isEffect: true, isUncertain, doneNs: doneNs || Infinity };
 }
 
 /** `fetch` resolves before the body has arrived. */

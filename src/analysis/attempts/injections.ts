@@ -62,6 +62,8 @@ function isInjection(step: InjectionStep): boolean {
 export function describeInjection({ job, effect, step, lost }: RecordedInjection): TranslatableText {
   if (effect === '') return translatableText('The job {0} succeeded, but its queue did not get that result.', job);
   const name = lost?.name ?? translatableText('a write');
+  if (lost?.isUncertain)
+    return translatableText('The job {0} was interrupted after {1}, which had failed but may have taken effect.', job, name);
   if (step === 'stalled') return translatableText('The job {0} stalled after {1}, which had taken effect.', job, name);
   if (step === 'failed') return translatableText('The job {0} got an error after {1}, which had taken effect.', job, name);
   if (lost === undefined) return translatableText('The job {0} lost the response to a write.', job);

@@ -100,6 +100,8 @@ export function isInLoop(trace: Trace, { lines }: Action): boolean {
 function describeRepeat(earlier: NumberedAction, { action, attempt }: NumberedAction, sameness: Exclude<Sameness, 'no'>): TranslatableText {
   const values = [String(attempt), action.name, String(earlier.attempt)] as const;
   if (sameness === 'perhaps') return translatableText('Attempt {0} repeated {1} after attempt {2}, perhaps for other data', ...values);
+  if (earlier.action.isUncertain)
+    return translatableText('Attempt {0} repeated {1}, which may have taken effect in attempt {2}', ...values);
   return action.command === undefined
     ? translatableText('Attempt {0} repeated {1}, which had succeeded in attempt {2}', ...values)
     : translatableText('Attempt {0} repeated {1}, which attempt {2} had committed', ...values);

@@ -45,6 +45,8 @@ export interface Retries {
   readonly hasAttemptsLeft: boolean;
   /** Whether the library gives up after this error of the handler, although the job has attempts left. */
   readonly refusesRetry?: (error: unknown) => Promise<boolean>;
+  /** Set if neither a broken connection nor a lost lock makes the library run the job again once its handler has succeeded. */
+  readonly isSuccessFinal?: boolean;
   /** Set if the library delivers a stalled job again. Returns what the handler must throw, so that the worker abandons its job. */
   readonly stall?: (() => Error) | undefined;
 }
@@ -65,8 +67,11 @@ export interface InjectableJob {
   record(step: InjectionStep, test: string, effect?: string): void;
 }
 
-/** Is called whenever a part of a response has arrived. `effect`: the name of the effect, if one has taken place. */
-export type ResponseListener = (effect?: string) => void;
+/**
+ * Is called whenever a part of a response has arrived, or with `isMissing` once none will. `effect`: the name of the effect, if one may
+ * have taken place.
+ */
+export type ResponseListener = (effect?: string, isMissing?: boolean) => void;
 
 export interface Injector {
   /** Returns what the library gets in place of the result of the handler. Undefined if the job stays undisturbed. */

@@ -12,6 +12,7 @@ export type UncheckedJob =
   | 'timeout'
   | 'noChange'
   | 'onlyTogether'
+  | 'notRetried'
   | 'notRepeated'
   | 'onlyOnce'
   | 'library'
@@ -35,6 +36,9 @@ export const uncheckedJobs: Readonly<Record<UncheckedJob, TranslatableText>> = {
     'The command failed after an injection, but no recorded effect was repeated or skipped. A test may count the calls of a mock.',
   ),
   onlyTogether: translatableText('The command failed with all injections together, but with none of them alone.'),
+  notRetried: translatableText(
+    'No injection made its library run it again. The handler may catch each error or prevent a retry, as with job.discard(), while its settings forbid one after a stall.',
+  ),
   notRepeated: translatableText(
     'The job did not run twice. The command may have ended before that, or the queue may have a new name in each run.',
   ),

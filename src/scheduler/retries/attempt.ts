@@ -22,8 +22,8 @@ interface Effect {
   readonly name: string;
   /** The lines of the user that have caused it. If they are empty, those at which the user's code continues take their place. */
   readonly lines: Lines;
-  /** A command of a server or a call of HTTP is `answered`: it becomes an effect by its response. */
-  readonly kind: OutsideEffectKind | 'statement' | 'answered';
+  /** A command of a server or a call of HTTP is `answered` if its response has made it an effect, and `unanswered` if it has got none. */
+  readonly kind: OutsideEffectKind | 'statement' | 'answered' | 'unanswered';
   canFailAfterward: boolean;
   isOpen: boolean;
 }
@@ -112,13 +112,21 @@ export class Attempt {
   expectResponse(): ResponseListener {
     const earlier = this.#result?.isResponse ? this.#open : undefined;
     let own: Effect | undefined;
-    return (name) => {
+    return (name, isMissing) => {
+      if (isMissing) return this.#addUnanswered(name);
       if (name !== undefined && own === undefined) {
         own = { name, lines: [], kind: 'answered', canFailAfterward: true, isOpen: true };
         this.#latest = own;
       }
       this.addResult('socket', this.#latest === (own ?? earlier));
     };
+  }
+
+  /** The user's code gets the call's own error, so the attempt can end only at a later chance. */
+  #addUnanswered(name: string | undefined): void {
+    if (name === undefined) return;
+    this.#latest = { name, lines: [], kind: 'unanswered', canFailAfterward: false, isOpen: true };
+    this.#result = undefined;
   }
 
   /** An operation of this attempt has a result, which lasts until the end of the turn. */

@@ -64,7 +64,9 @@ export class DisturbedJob {
   }
 
   async #canLoseSuccess(): Promise<boolean> {
-    return this.#job.retries.stall !== undefined || this.#isRetriedAfter(createError('socket'));
+    const { stall, isSuccessFinal } = this.#job.retries;
+    if (isSuccessFinal) return false;
+    return stall !== undefined || this.#isRetriedAfter(createError('socket'));
   }
 
   async #isRepeatedAfter(result: AttemptResult): Promise<boolean> {

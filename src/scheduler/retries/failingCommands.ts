@@ -6,7 +6,7 @@
 import { mayChangeData } from '../../model/trace/commandEffects.ts';
 import { redisStatement } from '../../tracer/features/services/redisCommands.ts';
 import type { NodeSocket, UnderstoodProtocol } from '../effects/socketWrites.ts';
-import { createError } from './injectedErrors.ts';
+import { createRefusal } from './injectedErrors.ts';
 
 /** Makes the command fail, and returns the bytes to write in its place, if any. */
 type Failure = () => Buffer | undefined;
@@ -21,7 +21,7 @@ const controlsTransaction = /^\s*(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT|SAVEPO
 const headerBytes = 5;
 
 const planners: Readonly<Record<UnderstoodProtocol, FailurePlanner | null>> = {
-  HTTP: (_, socket) => () => void socket.destroy(createError('socket')),
+  HTTP: (_, socket) => () => void socket.destroy(createRefusal()),
   Postgres: planPostgresFailure,
   Redis: planRedisFailure,
   MySQL: null,

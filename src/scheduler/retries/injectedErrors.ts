@@ -36,3 +36,8 @@ export function createError(kind: OutsideEffectKind): Error {
   const { message, fields } = errorSources[kind];
   return Object.assign(new Error(message), fields);
 }
+
+/** This error tells the program and the trace that a call has not reached its server. */
+export function createRefusal(): Error {
+  return Object.assign(new Error('connect ECONNREFUSED: the search for retries has made this call fail'), { code: 'ECONNREFUSED' });
+}

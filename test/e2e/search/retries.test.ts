@@ -73,6 +73,7 @@ it('says what it will repeat, needs two runs for a correct job, and never calls 
   const { stdout, stderr, code } = await search("await runJob('mail', async () => { await post('/mail'); });");
   expect(stderr).toMatch(/runs up to 50 times.*real actions.*only this machine/s);
   expect(stdout).toMatch(/Runs: 2\..*mail had no failure after 2 injections.*POST \S+\/mail/s);
+  expect(stdout).toContain('misses an effect that looks like a read');
   expect(stdout).not.toMatch(/\bsafe/);
   expect(code).toBe(0);
 });
@@ -103,6 +104,38 @@ it('gets to the effects after a call whose error the handler swallows', async ()
 await runJob('job', async () => { if (isDone) return; await post('/metric').catch(() => {}); await post('/charge'); isDone = true; });
 assert.equal(accepted.filter((path) => path === '/charge').length, 1);`);
   expect(report.jobs[0].story[0].message).toMatch(/lost the response to POST \S+\/charge/);
+});
+
+/** It counts each request. The path is its status, and for `/silent` it lets the caller give up instead. */
+const strictApi = `let calls = 0; let caller; const bank = (await import('node:http')).createServer(({ url }, response) => { calls++; if (url === '/silent') caller.abort(); else response.writeHead(Number(url.slice(1))).end(); });
+await new Promise((resolve) => bank.listen(0, '127.0.0.1', resolve).unref()); const { port } = bank.address();
+const pay = (path) => fetch('http://127.0.0.1:' + port + path, { method: 'POST', signal: (caller = new AbortController()).signal });`;
+
+it.each([
+  ['an error status', "await pay('/402');"],
+  ['no response', "await pay('/silent').catch(() => {});"],
+])('ends an attempt after a call with %s', async (_, paying) => {
+  const { report } = await verdictsOf(`${strictApi}
+await runJob('job', async () => { if (accepted.includes('/done')) return; ${paying} await post('/done'); });
+assert.equal(calls, 1); bank.closeAllConnections();`);
+  expect(linesOf(report.jobs[0].story).slice(0, 2)).toEqual([
+    expect.stringMatching(/^6: The job job was interrupted after POST \S+, which had failed but may have taken effect/),
+    expect.stringMatching(/^6: Its retry repeated POST/),
+  ]);
+});
+
+it('lists the failed call of a job that its queue retries anyway, and accuses nothing', async () => {
+  const { report } = await verdictsOf(`${strictApi}
+await runJob('job', async () => { if (!(await pay('/500')).ok) throw new Error('The bank is down'); });
+assert.equal(errors.length, 3);`);
+  expect(report.jobs).toMatchObject([{ verdict: 'no failure' }]);
+  expect(linesOf(report.jobs[0].repeats)).toEqual([expect.stringMatching(/^6: POST/)]);
+});
+
+it('takes no call for an effect that has not reached its server, also if the search has made it fail', async () => {
+  const { report } = await verdictsOf(`${strictApi} bank.close();
+await runJob('job', async () => { if (accepted.includes('/done')) return; await pay('/200').catch(() => {}); fs.mkdtempSync('order'); await post('/done'); });`);
+  expect(linesOf(report.jobs[0].repeats)).toEqual([expect.stringMatching(/^6: a change of the file order/)]);
 });
 
 const countLines = "fs.readFileSync('ledger', 'utf8').length";

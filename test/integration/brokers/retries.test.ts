@@ -34,7 +34,7 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     expect(linesOf((await search(library, 'adding')).story)).toEqual([
       expect.stringMatching(/^23: The job points\S* lost the response to UPDATE points, which had taken effect\.$/),
       '23: Its retry repeated UPDATE points.',
-      expect.stringMatching(/^86: .*AssertionError/),
+      expect.stringMatching(/^87: .*AssertionError/),
     ]);
   });
 
@@ -85,6 +85,16 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     ['the last start of maxStartedAttempts', 'stored', { maxStartedAttempts: 1 }, { reasonCode: 'onlyOnce' }],
   ])('does not retry after %s, as BullMQ does not', async (_, handler, settings, expected) => {
     expect(await search('bullmq', handler, '3', JSON.stringify(settings))).toMatchObject(expected);
+  });
+
+  it('does not lose a success that BullMQ would store, if no stalled job runs again', async () => {
+    expect(await search('bullmq', 'swallowing', '3', '{ "maxStalledCount": 0 }')).toMatchObject({ reasonCode: 'notRetried' });
+  });
+
+  it('gives each command of a pipeline its line, also if the responses arrive in parts', async () => {
+    const { repeats, undisturbed } = await searchCommand('pipeline.mjs');
+    expect(linesOf(repeats)).toEqual(['10: Redis INCR']);
+    expect(undisturbed).toEqual([]);
   });
 
   it('accuses no job whose retry has outrun its lock', async () => {

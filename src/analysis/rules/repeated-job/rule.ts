@@ -73,7 +73,7 @@ function describeChangedKeys(trace: Trace, attempts: readonly SpanIndex[]): read
       name,
       location,
       evidence: evidenceOf([attempts[later.attempt - 1], attempts[earlier.attempt - 1]]),
-      message: earlier.action.isEffect
+      message: !earlier.action.isUncertain
         ? translatableText(
             'Attempt {0} of {1} sent {2} with a new idempotency key, although that call had succeeded in attempt {3}.',
             ...values,

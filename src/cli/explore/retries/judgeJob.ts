@@ -3,6 +3,7 @@
 //     sweep of this kind ─ fails ─→ each injection alone ─ does harm ─→ with the library's retry ─ the same ─→ undisturbed ─ passes ─→ unsafe
 
 import { hasUnreachedEffects, jobsOfKind } from '../../../analysis/attempts/sweptEffects.ts';
+import { outcomeOfAttempt } from '../../../analysis/attribution/attempts.ts';
 import type { Injection } from '../../../model/schedule/retries.ts';
 import { uncheckedJobs } from '../../../model/schedule/retryReport.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -55,7 +56,10 @@ async function narrowDown(ownSweep: RetryRun, search: Search): Promise<Doubt | C
 }
 
 function judgePassed(name: string, sweeps: readonly Trace[]): Judgement {
-  return hasRunTwice(name, sweeps) ? { kind: 'passed', sweeps } : { kind: 'doubt', reason: 'notRepeated' };
+  if (hasRunTwice(name, sweeps)) return { kind: 'passed', sweeps };
+  const outcomes = sweeps.flatMap((trace) => jobsOfKind(trace, name).map(({ attempts }) => outcomeOfAttempt(trace, attempts[0]!)));
+  const hasEndedAtOnce = outcomes.length > 0 && outcomes.every((outcome) => outcome === 'succeeded' || outcome === 'failed');
+  return { kind: 'doubt', reason: hasEndedAtOnce ? 'notRetried' : 'notRepeated' };
 }
 
 function hasRunTwice(name: string, sweeps: readonly Trace[]): boolean {

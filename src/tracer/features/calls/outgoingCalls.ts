@@ -1,7 +1,7 @@
 // Records each HTTP request of a client as an activity, from its creation until the end of its response.
 
+import { isEffectOfCall } from '../../../model/schedule/callEffects.ts';
 import type { ResponseListener } from '../../../model/schedule/retries.ts';
-import { safeMethods } from '../../../model/schedule/trials.ts';
 import { statusOf } from '../../../model/wire/responses.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
@@ -33,7 +33,6 @@ interface Call {
 
 /** A call over the budget is recorded after all if it takes longer than this, or fails. */
 const slowNs = 100e6;
-const firstErrorStatus = 400;
 const timeoutStatus = 408;
 const rateLimitStatus = 429;
 
@@ -87,7 +86,7 @@ function recordCalls(tracer: Tracer): Listening {
       const call = calls.get(http);
       if (call === undefined || (http.client === 'undici' && http.status < 200)) return;
       call.status = statusOf(http.status);
-      call.onResponse?.(effectOf(http));
+      call.onResponse?.(effectOf(http, ''));
       if (call.activity !== undefined) recorder.begin().activityStatus(call.activity.id, call.status);
       if (call.activity !== undefined && recorder.hasFullDetail) recorder.observe('callAnswered', 0, { callNs: call.startNs });
       if (call.target !== undefined && isFailure(http.status)) targets.fail(call.target, call.startNs);
@@ -104,6 +103,7 @@ function recordCalls(tracer: Tracer): Listening {
       if (call === undefined) return;
       calls.delete(http);
       if (error === undefined) call.onResponse?.();
+      else if (call.status === 0) call.onResponse?.(effectOf(http, nameOfError(error)), true);
       if (call.activity !== undefined && recorder.hasFullDetail) topicOf('recordedCallEnded').publish(http, call.startNs);
       const result = resultOf(call.status, error === undefined ? '' : nameOfError(error));
       const hasFailed = result.outcome === 'failed';
@@ -119,8 +119,8 @@ function recordCalls(tracer: Tracer): Listening {
 }
 
 /** Undefined unless the call may have written something. */
-function effectOf({ method, path, status }: HttpCall): string | undefined {
-  return safeMethods.includes(method) || status >= firstErrorStatus ? undefined : `${method} ${normalizePath(urlPathOf(path))}`;
+function effectOf({ method, path }: HttpCall, errorCode: string): string | undefined {
+  return isEffectOfCall(method, errorCode) ? `${method} ${normalizePath(urlPathOf(path))}` : undefined;
 }
 
 function isFailure(status: number): boolean {

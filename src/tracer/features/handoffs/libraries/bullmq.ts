@@ -238,6 +238,8 @@ function retriesOf({ opts }: Queue, job: Job): Retries {
     hasAttemptsLeft: canStartAgain && attempt < (job.opts.attempts ?? 0),
     refusesRetry: async (error) =>
       job.discarded === true || isUnretried(error) || refusesBackOff(job.opts.backoff, (backOff) => callStrategy(backOff, error)),
+    // After an error of the connection, the worker stores the same result again. So only a stall can lose it.
+    isSuccessFinal: opts.maxStalledCount === 0,
     stall: canStartAgain && deliversStalled ? stall : undefined,
   };
 }

@@ -61,6 +61,7 @@ const handlers = {
     mkdtempSync(join(folder, 'order'));
     await cache.set('done', 1);
   },
+  swallowing: () => query('UPDATE points SET total = total + 5').catch(() => {}),
   async givingUp() {
     await once(() => query('UPDATE points SET total = total + 5')).catch(() => Promise.reject(new GiveUp('Ask a person')));
   },
