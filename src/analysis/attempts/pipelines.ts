@@ -1,4 +1,4 @@
-// Finds the command whose response hands the results of a pipeline to the user. If its responses arrive in parts, only the last has a call.
+// Finds the command whose response hands the results of a pipeline to the user. The earlier ones can lack a call of their own.
 
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';

@@ -91,9 +91,9 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     expect(await search('bullmq', 'swallowing', '3', '{ "maxStalledCount": 0 }')).toMatchObject({ reasonCode: 'notRetried' });
   });
 
-  it('gives each command of a pipeline its line, also if the responses arrive in parts', async () => {
+  it('gives each command of a pipeline its line, and ends an attempt after all of them', async () => {
     const { repeats, undisturbed } = await searchCommand('pipeline.mjs');
-    expect(linesOf(repeats)).toEqual(['10: Redis INCR']);
+    expect(linesOf(repeats)).toEqual(['10: Redis INCR', '10: Redis EXPIRE']);
     expect(undisturbed).toEqual([]);
   });
 

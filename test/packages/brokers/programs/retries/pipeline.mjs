@@ -1,4 +1,4 @@
-// Runs one job with a pipeline. Its second command blocks, so the response to the first one arrives alone.
+// Runs one job with a pipeline of two writes.
 
 import { Redis } from 'ioredis';
 import { queues, redis } from './queues.mjs';
@@ -7,7 +7,7 @@ const cache = new Redis(redis);
 await cache.ping();
 
 async function count() {
-  await cache.pipeline().incr('visits').xread('BLOCK', 200, 'STREAMS', 'nothing', '$').exec();
+  await cache.pipeline().incr('visits').expire('visits', 60).exec();
 }
 
 await queues.bullmq('visits', count, 3, {});
