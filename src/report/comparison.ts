@@ -10,7 +10,7 @@ import { formatCount, formatDuration, formatPercent } from '../text/format.ts';
 import { fixed } from '../text/numberFormat.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
 import { actionOfPart } from './actions.ts';
-import { describeSamples } from './operationTable.ts';
+import { describeDoubt } from './operationTable.ts';
 
 type Runs = Readonly<Record<RunName, ComparedTrace>>;
 
@@ -40,8 +40,9 @@ function countLeading({ otherResult, differences }: Comparison, hasChanges: bool
 
 function rowOf(runs: Runs, operation: ComparedOperation): OperationRow {
   if (operation.part === null) return { ...operation, name: nameOf(operation), part: null };
-  const { part, run, A, B } = operation.part;
-  const { label } = actionOfPart(runs[run].trace, part);
+  const { part, hasManyLines, run, A, B } = operation.part;
+  const action = actionOfPart(runs[run].trace, part);
+  const label = hasManyLines ? t('{0} on several lines', action.label) : action.label;
   return { ...operation, name: operation.kind === 'part' ? label : nameOf(operation), part: { label, place: part.location, run, A, B } };
 }
 
@@ -93,7 +94,7 @@ const minNoiseShare = 1 / 4;
 /** It states what was measured, and claims no change. */
 function describeFewSamples(subject: string, row: OperationRow): string {
   const [before, after] = [formatDuration(row.A!.medianNs!), formatDuration(row.B!.medianNs!)];
-  const measured = t('{0} took {1} instead of {2} ({3})', subject, after, before, describeSamples(row));
+  const measured = t('{0} took {1} instead of {2} ({3})', subject, after, before, describeDoubt(row));
   const noiseShare = row.noiseGrowthNs / (row.B!.medianNs! - row.A!.medianNs!);
   if (noiseShare < minNoiseShare) return measured;
   return t(
@@ -115,7 +116,7 @@ function isNoise({ verdict }: OperationRow): boolean {
 
 /** Null unless an operation has enough samples to say so. */
 function describeNoChange(operations: readonly OperationRow[]): string | null {
-  if (operations.some(({ verdict }) => verdict === 'unlike')) return null;
+  if (operations.some(({ verdict }) => verdict === 'unlike' || verdict === 'chance')) return null;
   if (operations.some(isNoise)) return t('The times differ, but waiting for a CPU or the work of the tracer can explain that.');
   return operations.some(({ verdict }) => verdict === 'same') ? t('No change of time stands out from the spread of the runs.') : null;
 }

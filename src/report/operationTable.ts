@@ -1,15 +1,16 @@
 // The columns and cells of the table of operations, and the titles of the lists around it, for every place that shows a comparison.
 
 import type { RunName } from '../analysis/diff/difference.ts';
+import { nameWithPaths } from '../analysis/diff/requestRoutes.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
 import { sumOf } from '../model/sumOf.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { ComparisonReport, OperationRow, ShownDifference } from '../protocol/comparison.ts';
 import { formatCount, formatDuration, formatPercent } from '../text/format.ts';
-import { t, translatable, translateCount } from '../text/translate.ts';
+import { t, translatable, translateCount, translateText } from '../text/translate.ts';
 
 export interface OperationColumn {
-  readonly id: 'name' | 'count' | 'median' | 'change' | 'p95' | 'commands' | 'failed' | 'part';
+  readonly id: 'name' | 'count' | 'median' | 'change' | 'p95' | 'commands' | 'failed' | 'refused' | 'part';
   readonly title: string;
   readonly isNumeric: boolean;
   /** Empty if the figure does not apply. The cell of a part lacks its place. */
@@ -28,6 +29,7 @@ const columns: readonly OperationColumn[] = [
   { id: 'p95', title: translatable('p95'), isNumeric: true, textOf: (row) => formatTimes(p95Of(row, 'A'), p95Of(row, 'B')) },
   { id: 'commands', title: translatable('commands'), isNumeric: true, textOf: (row) => countsOf(row, 'commands') },
   { id: 'failed', title: translatable('failed'), isNumeric: true, textOf: (row) => (showsFailures(row) ? countsOf(row, 'failed') : '') },
+  { id: 'refused', title: translatable('refused'), isNumeric: true, textOf: (row) => (hasRefusals(row) ? countsOf(row, 'refused') : '') },
   { id: 'part', title: translatable('the part that changed most'), isNumeric: false, textOf: describePart },
 ];
 
@@ -49,14 +51,19 @@ function showsFailures({ kind, A, B }: OperationRow): boolean {
   return kind !== 'startup' && kind !== 'part';
 }
 
-function nameOf({ kind, name }: OperationRow): string {
+function hasRefusals({ A, B }: OperationRow): boolean {
+  return Boolean(A?.refused || B?.refused);
+}
+
+function nameOf({ kind, name, paths }: OperationRow): string {
+  if (paths.length > 0) return translateText(nameWithPaths(name, paths));
   if (kind === 'job') return t('job {0}', name);
   // The requests that have nothing but this operation are another row with its name.
   if (kind === 'operation') return t('{0} (operation)', name);
   return kind === 'test' ? t('test {0}', name) : name;
 }
 
-function countsOf({ A, B }: OperationRow, figure: 'count' | 'commands' | 'failed'): string {
+function countsOf({ A, B }: OperationRow, figure: 'count' | 'commands' | 'failed' | 'refused'): string {
   const counts = [A?.[figure] ?? null, B?.[figure] ?? null];
   if (counts.every((count) => count === null)) return '';
   return counts.map((count) => (count === null ? unknown : formatCount(count))).join(' → ');
@@ -84,8 +91,9 @@ function describeVerdict(row: OperationRow): string {
       return t('within the spread');
     case 'noise':
       return t('may be noise');
+    case 'chance':
     case 'few':
-      return row.hasOtherTime ? `${formatChange(row)}, ${describeSamples(row)}` : describeSamples(row);
+      return row.hasOtherTime ? `${formatChange(row)}, ${describeDoubt(row)}` : describeDoubt(row);
     case 'partial':
       return t('not all recorded');
     case 'unlike':
@@ -102,8 +110,9 @@ function formatChange({ A, B }: OperationRow): string {
   return `${share < 0 ? '−' : '+'}${formatPercent(Math.abs(share))}`;
 }
 
-/** Of the run that has fewer. */
-export function describeSamples({ sampleCounts }: OperationRow): string {
+/** Says why the samples prove no change. Their number is that of the run with fewer. */
+export function describeDoubt({ verdict, sampleCounts }: OperationRow): string {
+  if (verdict === 'chance') return t('may be chance');
   const count = Math.min(sampleCounts.A, sampleCounts.B);
   return count === 1 ? t('one sample') : t('only {0} samples', formatCount(count));
 }

@@ -13,8 +13,12 @@ export interface TimeSample {
   readonly noiseNs: Nanoseconds;
 }
 
-/** `noise`: the change is beyond the spread only with the noise of the samples. `few`: there are too few samples to tell. */
-export type TimeVerdict = 'faster' | 'slower' | 'same' | 'noise' | 'few';
+/**
+ * - `noise`: the change is beyond the spread only with the noise of the samples.
+ * - `chance`: the change is beyond the spread, but outliers leave too much room for chance.
+ * - `few`: there are too few samples to tell.
+ */
+export type TimeVerdict = 'faster' | 'slower' | 'same' | 'noise' | 'chance' | 'few';
 
 /** A change of the median must reach both. */
 interface Limit {
@@ -41,8 +45,8 @@ export function judgeTime(a: readonly TimeSample[], b: readonly TimeSample[]): T
   const direction = directionBeyondSpread(drift, inA, inB);
   if (direction === 0) return 'same';
   if (direction !== directionBeyondSpread(withDoubt(drift, a, b), sortedOwnTimes(a), sortedOwnTimes(b))) return 'noise';
-  if (direction > 0) return isRarelyChance(inA, inB) ? 'slower' : 'few';
-  return isRarelyChance(inB, inA) ? 'faster' : 'few';
+  if (direction > 0) return isRarelyChance(inA, inB) ? 'slower' : 'chance';
+  return isRarelyChance(inB, inA) ? 'faster' : 'chance';
 }
 
 export function isBeyondSpread(verdict: string): verdict is 'faster' | 'slower' {

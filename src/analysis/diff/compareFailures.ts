@@ -1,8 +1,9 @@
 // Decides whether an operation fails more often in one of two runs, and says so.
 
 import { sumOf } from '../../model/sumOf.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { RunName } from './difference.ts';
+import { nameWithPaths } from './requestRoutes.ts';
 
 interface Counts {
   readonly count: number;
@@ -13,6 +14,7 @@ interface Counts {
 interface CountedOperation extends Readonly<Record<RunName, Counts | null>> {
   /** Empty for a script, whose exit code says whether it has failed. */
   readonly name: string;
+  readonly paths: readonly string[];
   /** Whether a run has recorded only a sample of its kind. */
   readonly isPartial: boolean;
 }
@@ -56,11 +58,16 @@ function sumOfSampled(sampled: readonly CountedOperation[]): readonly CountedOpe
     if (counts.length === 0) return null;
     return { count: sumOf(counts, ({ count }) => count), failed: sumOf(counts, ({ failed }) => failed) };
   };
-  return [{ name: '', isPartial: true, A: sumIn('A'), B: sumIn('B') }];
+  return [{ name: '', paths: [], isPartial: true, A: sumIn('A'), B: sumIn('B') }];
+}
+
+function subjectOf({ name, paths, isPartial }: CountedOperation): TextValue {
+  if (isPartial) return translatableText('The operations under load');
+  return paths.length === 0 ? name : nameWithPaths(name, paths);
 }
 
 function describeChange(operation: CountedOperation, worseRun: RunName, betterRun: RunName): ChangeOfFailures {
-  const subject = operation.isPartial ? translatableText('The operations under load') : operation.name;
+  const subject = subjectOf(operation);
   const worse = operation[worseRun]!;
   const better = operation[betterRun] ?? noCounts;
   const values = [subject, worseRun, { count: worse.failed }, { count: worse.count }, betterRun] as const;

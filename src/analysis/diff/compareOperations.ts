@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isBeyondSpread, isNotable, judgeTime, percentileOf, sortedTimes, type TimeVerdict } from './changeOfTime.ts';
 import { growthOfFailures, hasOtherFailures } from './compareFailures.ts';
 import type { RunName } from './difference.ts';
-import { type ChangedPart, findChangedPart } from './matchParts.ts';
+import { type ChangedPart, findChangedPart, joinParts } from './matchParts.ts';
 import { type Operation, type OperationKind, operationsOf } from './operations.ts';
 import type { Run } from './step.ts';
 
@@ -16,9 +16,10 @@ export interface OperationFigures {
   /** The times of the successes. Both are null if there is none, or if only some of the activities were recorded. */
   readonly medianNs: Nanoseconds | null;
   readonly p95Ns: Nanoseconds | null;
-  /** The median for one success, or else for one failure; null if they were not recorded, and for a part. */
+  /** The median for one success, or else for one failure or refusal; null if they were not recorded, and for a part. */
   readonly commands: number | null;
   readonly failed: number;
+  readonly refused: number;
 }
 
 /**
@@ -32,6 +33,8 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
   readonly kind: OperationKind;
   /** Of an activity; otherwise empty. */
   readonly name: string;
+  /** For a route: the other names of the requests that count for it in either run. */
+  readonly paths: readonly string[];
   readonly verdict: OperationVerdict;
   /** Whether a run has recorded only a sample of its kind. */
   readonly isPartial: boolean;
@@ -39,7 +42,7 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
   readonly sampleCounts: Readonly<Record<RunName, number>>;
   /** Whether its time or its number of commands has changed enough for a headline, and not only because of another operation. */
   readonly hasChanged: boolean;
-  /** Whether its time has. With the verdict `few`, that can be chance. */
+  /** Whether its time has. With the verdicts `few` and `chance`, that is uncertain. */
   readonly hasOtherTime: boolean;
   /** By how much the mean time of waiting for a CPU and of the tracer's work has grown. 0 unless both runs have a success. */
   readonly noiseGrowthNs: Nanoseconds;
@@ -48,6 +51,8 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
 }
 
 type Pair = Readonly<Partial<Record<RunName, Operation>>>;
+type Outcomes = Pick<Operation, 'count' | 'failed' | 'refused' | 'samples' | 'openSamples'>;
+type OutcomesOfRuns = Readonly<Partial<Record<RunName, Outcomes>>>;
 type Runs = Readonly<Record<RunName, Run>>;
 type Judged = Omit<ComparedOperation, 'part'> & { readonly pair: Pair };
 
@@ -60,10 +65,11 @@ const maxExplained = 20;
 /** More failures first, then the changes beyond the spread, then the other changes, and then the rest. Within each group, the largest change of the median first. */
 export function compareOperations(runs: Runs): readonly ComparedOperation[] {
   const pairs = pairOperations(runs);
-  const judged = withoutRepeatedChanges(withoutSteadyParts(pairs.map((pair) => judge(pair, pairs))));
+  const requests = { A: sumOfRequests(pairs, 'A'), B: sumOfRequests(pairs, 'B') };
+  const judged = withoutRepeatedChanges(withoutSteadyParts(pairs.map((pair) => judge(pair, pairs, requests))));
   judged.sort((one, other) => groupOf(one) - groupOf(other) || Math.abs(growthOf(other)) - Math.abs(growthOf(one)));
   return judged.map(({ pair, ...operation }, at) => {
-    if (operation.kind === 'part') return { ...operation, part: ownPartOf(pair) };
+    if (operation.kind === 'part') return { ...operation, part: joinParts(pair.A?.parts() ?? [], pair.B?.parts() ?? []) };
     const isExplained = operation.hasOtherTime && at < maxExplained;
     const part = isExplained ? findChangedPart(runs, { A: pair.A!.parts(), B: pair.B!.parts() }, growthOf(operation)) : null;
     return { ...operation, part };
@@ -83,21 +89,37 @@ function pairOperations(runs: Runs): readonly Pair[] {
 function withoutSmallParts(operations: readonly Operation[]): readonly Operation[] {
   const { parts = [], others = [] } = Object.groupBy(operations, ({ kind }) => (kind === 'part' ? 'parts' : 'others'));
   const runNs = totalTime(others.find(({ kind }) => kind === 'run')?.parts() ?? []);
-  return [...others, ...parts.slice(0, maxParts).filter(({ samples }) => samples[0].ns >= runNs * minPartShare)];
+  const largest = parts.toSorted((one, other) => other.samples[0].ns - one.samples[0].ns).slice(0, maxParts);
+  return [...others, ...largest.filter(({ samples }) => samples[0].ns >= runNs * minPartShare)];
 }
 
-function judge(pair: Pair, all: readonly Pair[]): Judged {
+function sumOfRequests(pairs: readonly Pair[], run: RunName): Outcomes {
+  const routes = pairs.flatMap((pair) => pair[run] ?? []).filter(({ kind }) => kind === 'request');
+  return {
+    count: sumOf(routes, ({ count }) => count),
+    failed: sumOf(routes, ({ failed }) => failed),
+    refused: sumOf(routes, ({ refused }) => refused),
+    samples: routes.flatMap(({ samples }) => samples),
+    openSamples: routes.flatMap(({ openSamples }) => openSamples),
+  };
+}
+
+function judge(pair: Pair, all: readonly Pair[], requests: OutcomesOfRuns): Judged {
   const { kind, name } = (pair.B ?? pair.A)!;
   const [A, B] = [figuresOf(pair.A), figuresOf(pair.B)];
+  // A request that has ended before its routing can belong to any route.
+  const own = kind === 'request' || kind === 'operation' ? [pair, requests] : [pair];
   // The time of a script contains that of its operations.
-  const verdict = verdictOf(pair, isOfScript({ kind }) ? all : [pair]);
-  const hasOtherTime = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(pair.A!.samples, pair.B!.samples));
+  const verdict = verdictOf(pair, isOfScript({ kind }) ? all : own);
+  const isUncertain = verdict === 'few' || verdict === 'chance';
+  const hasOtherTime = isBeyondSpread(verdict) || (isUncertain && isNotable(pair.A!.samples, pair.B!.samples));
   const hasOtherCommands = typeof A?.commands === 'number' && typeof B?.commands === 'number' && A.commands !== B.commands;
   const sampleCounts = { A: pair.A?.samples.length ?? 0, B: pair.B?.samples.length ?? 0 };
   const noiseGrowthNs = sampleCounts.A === 0 || sampleCounts.B === 0 ? 0 : meanNoiseOf(pair.B!) - meanNoiseOf(pair.A!);
   const isPartial = pair.A?.isPartial === true || pair.B?.isPartial === true;
   const hasChanged = verdict !== 'unlike' && (hasOtherTime || hasOtherCommands);
-  return { pair, kind, name, A, B, verdict, isPartial, sampleCounts, noiseGrowthNs, hasOtherTime, hasChanged };
+  const paths = [...new Set([...(pair.B?.paths ?? []), ...(pair.A?.paths ?? [])])];
+  return { pair, kind, name, paths, A, B, verdict, isPartial, sampleCounts, noiseGrowthNs, hasOtherTime, hasChanged };
 }
 
 function meanNoiseOf({ samples }: Operation): Nanoseconds {
@@ -123,17 +145,17 @@ export function isOfScript({ kind }: Pick<ComparedOperation, 'kind'>): boolean {
   return kind === 'run' || kind === 'part';
 }
 
-/** @param contained - the operations whose time is a part of this one's */
-function verdictOf({ A, B }: Pair, contained: readonly Pair[]): OperationVerdict {
+/** @param related - the operations whose failures can make this one look faster */
+function verdictOf({ A, B }: Pair, related: readonly OutcomesOfRuns[]): OperationVerdict {
   if (A?.isPartial || B?.isPartial) return 'partial';
   if (A === undefined || B === undefined) return 'unpaired';
   if (A.samples.length === 0 || B.samples.length === 0) return 'unlike';
   const verdict = judgeTime(A.samples, B.samples);
-  const claimsChange = isBeyondSpread(verdict) || (verdict === 'few' && isNotable(A.samples, B.samples));
+  const claimsChange = isBeyondSpread(verdict) || verdict === 'chance' || (verdict === 'few' && isNotable(A.samples, B.samples));
   if (!claimsChange) return verdict;
 
   const fasterRun = medianOf(B) < medianOf(A) ? 'B' : 'A';
-  return contained.some((pair) => hasDoneLess(pair, fasterRun)) ? 'unlike' : verdict;
+  return related.some((pair) => hasDoneLess(pair, fasterRun)) ? 'unlike' : verdict;
 }
 
 function medianOf({ samples }: Operation): Nanoseconds {
@@ -141,24 +163,24 @@ function medianOf({ samples }: Operation): Nanoseconds {
 }
 
 /** The slow calls are the first to time out or to hang, and a refusal is quick. The remaining times then look better than they are. */
-function hasDoneLess(pair: Pair, run: RunName): boolean {
+function hasDoneLess(pair: OutcomesOfRuns, run: RunName): boolean {
   const own = pair[run];
   const other = pair[run === 'A' ? 'B' : 'A'];
-  const shareOf = (operation: Operation | undefined, countOf: (each: Operation) => number): number =>
-    operation === undefined ? 0 : countOf(operation) / operation.count;
-  const hasMore = (countOf: (each: Operation) => number): boolean => shareOf(own, countOf) > shareOf(other, countOf);
+  const shareOf = (operation: Outcomes | undefined, countOf: (each: Outcomes) => number): number =>
+    operation === undefined || operation.count === 0 ? 0 : countOf(operation) / operation.count;
+  const hasMore = (countOf: (each: Outcomes) => number): boolean => shareOf(own, countOf) > shareOf(other, countOf);
   return hasMore(({ failed }) => failed) || hasMore(({ refused }) => refused) || hasMore(countOverdue);
 }
 
 /** Counts the open activities that have already taken longer than each success. A running server always has some others. */
-function countOverdue({ samples, openSamples }: Operation): number {
+function countOverdue({ samples, openSamples }: Outcomes): number {
   const longestNs = samples.reduce((longest, { ns }) => Math.max(longest, ns), 0);
   return openSamples.filter(({ ns }) => ns > longestNs).length;
 }
 
 function figuresOf(operation: Operation | undefined): OperationFigures | null {
   if (operation === undefined) return null;
-  const { count, samples, isPartial, commands, failed } = operation;
+  const { count, samples, isPartial, commands, failed, refused } = operation;
   const times = sortedTimes(samples);
   const hasTimes = !isPartial && samples.length > 0;
   return {
@@ -167,6 +189,7 @@ function figuresOf(operation: Operation | undefined): OperationFigures | null {
     p95Ns: hasTimes ? Math.round(percentileOf(times, 0.95)) : null,
     commands: commands.length === 0 ? null : percentileOf(Float64Array.from(commands).sort(), 0.5),
     failed,
+    refused,
   };
 }
 
@@ -175,7 +198,7 @@ function groupOf(operation: Judged): number {
   if (hasOtherFailures(operation) && growthOfFailures(operation) > 0) return -1;
   if (isBeyondSpread(verdict)) return 0;
   if (hasChanged) return 1;
-  if (hasOtherTime || verdict === 'noise') return 2;
+  if (hasOtherTime || verdict === 'noise' || verdict === 'chance') return 2;
   return verdict === 'same' ? 3 : 4;
 }
 
@@ -183,8 +206,4 @@ function groupOf(operation: Judged): number {
 function growthOf({ kind, A, B }: Pick<Judged, 'kind' | RunName>): Nanoseconds {
   if (kind === 'part') return (B?.medianNs ?? 0) - (A?.medianNs ?? 0);
   return typeof A?.medianNs === 'number' && typeof B?.medianNs === 'number' ? B.medianNs - A.medianNs : 0;
-}
-
-function ownPartOf({ A, B }: Pair): ChangedPart {
-  return { part: (B ?? A)!.parts()[0], run: B === undefined ? 'A' : 'B', A: A?.samples[0].ns ?? 0, B: B?.samples[0].ns ?? 0 };
 }

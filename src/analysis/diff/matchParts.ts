@@ -1,17 +1,21 @@
 // Matches the parts of time of two runs, also if an edit has moved their lines.
 
-import { entryOf } from '../../model/entryOf.ts';
+import { loadedKeysOf } from '../../model/trace/fileKeys.ts';
 import { totalTime } from '../../model/trace/offCpu.ts';
-import { baseName, type SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { baseName } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import type { TimePart } from '../workload/timeParts.ts';
 import type { RunName } from './difference.ts';
+import { withoutIds } from './identities.ts';
 import type { Run } from './step.ts';
 
 export interface ChangedPart extends Readonly<Record<RunName, Nanoseconds>> {
-  /** As B has it, or else A. */
+  /** As B has it, or else A. If it is a sum, it has the label and the line of its largest part. */
   readonly part: TimePart;
+  /** Whether a run has more than one line in the sum. */
+  readonly hasManyLines: boolean;
   readonly run: RunName;
 }
 
@@ -26,46 +30,49 @@ export function isOverhead({ kind }: TimePart): boolean {
 }
 
 /**
- * The parts of each run, in their order, by a key that a part shares with its counterpart. Parts match by their sites. The others match
- * by what they do in which function, so a wait stays the same if an edit has rewritten its line.
+ * The parts of each run by a key that they share with their counterparts. A line identifies a wait only while its file is unchanged.
+ * Otherwise, nothing tells which wait has become which, so all parts of one kind in one function share a key.
  */
 export function matchParts(runs: Readonly<Record<RunName, Run>>, parts: PartsOfRuns): Record<RunName, Map<string, TimePart[]>> {
-  const keys = new Map<TimePart, string>();
-  const byFunction = { A: Map.groupBy(parts.A, keyOfFunction), B: Map.groupBy(parts.B, keyOfFunction) };
-  const keysOfA = new Set(parts.A.map((part) => keyOfSite(runs.A, part)));
-  const commonKeys = new Set(parts.B.map((part) => keyOfSite(runs.B, part)).filter((key) => keysOfA.has(key)));
-  for (const [functionKey, inA] of byFunction.A) {
-    const leftInA = linesWithout(runs.A, inA, commonKeys);
-    const leftInB = linesWithout(runs.B, byFunction.B.get(functionKey) ?? [], commonKeys);
-    if (leftInA.length === 0 || leftInB.length === 0) continue;
+  const versions = { A: new Set(fileKeysOf(runs.A.trace).values()), B: new Set(fileKeysOf(runs.B.trace).values()) };
+  const versionOf = (run: RunName, { location }: TimePart): string | null =>
+    (location && fileKeysOf(runs[run].trace).get(location.file)) || null;
+  const hasSameLine = (run: RunName, part: TimePart): boolean => {
+    const version = versionOf(run, part);
+    return version !== null && versions.A.has(version) && versions.B.has(version) && !isNamedCode(part);
+  };
+  const commonFiles = new Set([...filesOf(runs.A.trace)].filter((file) => filesOf(runs.B.trace).has(file)));
+  const functionOf = (run: RunName, part: TimePart): string => keyOfFunction(runs[run].trace, part, commonFiles);
+  const summedIn = (run: RunName): string[] => parts[run].filter((part) => !hasSameLine(run, part)).map((part) => functionOf(run, part));
+  const summed = new Set([...summedIn('A'), ...summedIn('B')]);
 
-    // If lines were joined or split, only their sums can be compared.
-    const isOneToOne = leftInA.length === leftInB.length;
-    for (const lines of [leftInA, leftInB]) {
-      for (const [at, line] of lines.entries()) for (const part of line) keys.set(part, `${functionKey} moved ${isOneToOne ? at : ''}`);
-    }
-  }
-  const group = (run: RunName): Map<string, TimePart[]> => Map.groupBy(parts[run], (part) => keys.get(part) ?? keyOfSite(runs[run], part));
-  return { A: group('A'), B: group('B') };
+  const keyOf = (run: RunName, part: TimePart): string => {
+    const key = functionOf(run, part);
+    return summed.has(key) ? key : `${key} ${versionOf(run, part)} ${part.location!.line}`;
+  };
+  return { A: Map.groupBy(parts.A, (part) => keyOf('A', part)), B: Map.groupBy(parts.B, (part) => keyOf('B', part)) };
 }
 
-/** The parts of each line whose key is not among `keys`, in the order of the source. */
-function linesWithout(run: Run, parts: readonly TimePart[], keys: ReadonlySet<string>): readonly TimePart[][] {
-  const sorted = parts.toSorted((one, other) => (one.location?.line ?? 0) - (other.location?.line ?? 0));
-  const lines = Map.groupBy(sorted, (part) => keyOfSite(run, part));
-  return [...lines].filter(([key]) => !keys.has(key)).map(([, line]) => line);
+const fileKeysOf = oncePerTrace(loadedKeysOf);
+
+function isNamedCode({ kind, name }: TimePart): boolean {
+  return kindsOfCode.has(kind) && name !== '';
 }
 
-function keyOfFunction(part: TimePart): string {
+const filesOf = oncePerTrace(
+  (trace) => new Set(Array.from(new Set(trace.sources.file), (file) => pathInProject(trace, trace.strings[file]))),
+);
+
+function pathInProject({ header }: Trace, file: string): string {
+  return file.replace(header.cwd, '').replaceAll('\\', '/');
+}
+
+/** A file that only one run has may have been moved, or may have a temporary name. */
+function keyOfFunction(trace: Trace, part: TimePart, commonFiles: ReadonlySet<string>): string {
   const { name, detail, location } = part;
-  return `${sharedKindOf(part)} ${name} ${location === null ? withoutPid(detail) : baseName(location.file)}`;
-}
-
-function keyOfSite(run: Run, part: TimePart): string {
-  const { kind, name, location } = part;
-  const isFunction = kindsOfCode.has(kind) && name !== '';
-  const site = location === null || isFunction ? undefined : siteAt(run, location);
-  return site === undefined ? keyOfFunction(part) : `${sharedKindOf(part)} ${name} ${site}`;
+  if (location === null) return `${sharedKindOf(part)} ${name} ${withoutPid(detail)}`;
+  const path = pathInProject(trace, location.file);
+  return `${sharedKindOf(part)} ${name} ${commonFiles.has(path) ? path : withoutIds(baseName(path))}`;
 }
 
 function sharedKindOf({ kind }: TimePart): TimePart['kind'] {
@@ -77,27 +84,21 @@ function withoutPid(detail: string): string {
   return detail.replace(/ \(pid \d+\)$/, '');
 }
 
-/** By the text of a file, and then by line. */
-const sourcesByLine = oncePerTrace(({ sources, strings }) => {
-  const byFile = new Map<string, Map<number, number>>();
-  for (let source = sources.count - 1; source > 0; source--)
-    entryOf(byFile, strings[sources.file[source]], () => new Map()).set(sources.line[source], source);
-  return byFile;
-});
-
-/** A part stands for a whole line, so the first site of that line stands for the part. */
-function siteAt({ trace, sites }: Run, { file, line }: SourceLocation): number | undefined {
-  const source = sourcesByLine(trace).get(file)?.get(line);
-  return source === undefined ? undefined : sites[source];
+/** Describes the parts that share a key as one. Each list has its largest part first. */
+export function joinParts(inA: readonly TimePart[], inB: readonly TimePart[]): ChangedPart {
+  const run = inB.length > 0 ? 'B' : 'A';
+  const [largest] = run === 'B' ? inB : inA;
+  const countLines = (parts: readonly TimePart[]): number => new Set(parts.map(({ location }) => location?.line)).size;
+  const hasManyLines = !isNamedCode(largest) && Math.max(countLines(inA), countLines(inB)) > 1;
+  const hasOtherDetails = hasManyLines && [...inA, ...inB].some(({ detail }) => detail !== largest.detail);
+  return { part: { ...largest, ...(hasOtherDetails && { hasOtherDetails }) }, hasManyLines, run, A: totalTime(inA), B: totalTime(inB) };
 }
 
 /** The part that has grown most, or with a negative `direction` the one that has shrunk most. Null if none has. */
 export function findChangedPart(runs: Readonly<Record<RunName, Run>>, parts: PartsOfRuns, direction: number): ChangedPart | null {
   const { A: ofA, B: ofB } = matchParts(runs, parts);
-  const changes = Array.from(new Set([...ofA.keys(), ...ofB.keys()]), (key): ChangedPart => {
-    const [inA, inB] = [ofA.get(key) ?? [], ofB.get(key) ?? []];
-    return { part: inB[0] ?? inA[0], run: inB.length > 0 ? 'B' : 'A', A: totalTime(inA), B: totalTime(inB) };
-  });
+  const keys = new Set([...ofA.keys(), ...ofB.keys()]);
+  const changes = Array.from(keys, (key) => joinParts(ofA.get(key) ?? [], ofB.get(key) ?? []));
   const gainOf = ({ A, B }: ChangedPart): number => (B - A) * Math.sign(direction);
   const [largest] = changes
     .filter((change) => gainOf(change) > 0 && !isOverhead(change.part))

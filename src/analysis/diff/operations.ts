@@ -10,7 +10,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import { timeByState } from '../account/threadStates.ts';
 import { omittedActivities } from '../activities/omittedRequests.ts';
-import { innerOperations, namesItsRequest } from '../activities/operations.ts';
+import { innerOperations, namesItsRequest, refusalOf, requestedOperationsOf } from '../activities/operations.ts';
 import { activitiesOf, hasFailed } from '../activities/taskActivities.ts';
 import { commandsOf, sentAt } from '../attribution/commandFacts.ts';
 import { startsByOperation } from '../attribution/operationWork.ts';
@@ -29,6 +29,7 @@ import type { TimePart } from '../workload/timeParts.ts';
 import type { TimeSample } from './changeOfTime.ts';
 import type { RunName } from './difference.ts';
 import { isOverhead, matchParts } from './matchParts.ts';
+import { type NamedRequest, routesByPath } from './requestRoutes.ts';
 import type { Run } from './step.ts';
 
 /** A `run` is a whole script, and a `part` is a part of its time. */
@@ -40,6 +41,8 @@ export interface Operation {
   readonly kind: OperationKind;
   /** The name of an activity. Empty for other operations, and for the activities that were only counted. */
   readonly name: string;
+  /** For a route: the other names of the requests that count for it. */
+  readonly paths: readonly string[];
   /** How many have started, however they have ended. */
   readonly count: number;
   /** The times of the successes. */
@@ -48,11 +51,11 @@ export interface Operation {
   readonly openSamples: readonly TimeSample[];
   /** Slow activities are more likely to be recorded under load, so the samples then say nothing about the others. */
   readonly isPartial: boolean;
-  /** For each success whose commands were all recorded. Without a success, for each such failure. */
+  /** For each success whose commands were all recorded. Without a success, for each such failure or refusal. */
   readonly commands: readonly number[];
   /** Includes those that were aborted, or dropped by the end of their thread. */
   readonly failed: number;
-  /** How many of the successes are responses with a status of 400 to 499. */
+  /** How many were refused as a mistake of their client, such as with a status of 400 to 499. They are no successes. */
   readonly refused: number;
   /** The parts of one typical sample. */
   readonly parts: () => readonly TimePart[];
@@ -67,8 +70,9 @@ export function operationsOf(runs: Readonly<Record<RunName, Run>>): Readonly<Rec
   const ofScript = { A: partsOfScript(runs.A.trace), B: partsOfScript(runs.B.trace) };
   const isWork = (part: TimePart): boolean => !isStartup(part);
   const work = matchParts(runs, { A: ofScript.A.filter(isWork), B: ofScript.B.filter(isWork) });
+  const routes = routesByPath([...requestsOf(runs.A.trace), ...requestsOf(runs.B.trace)]);
   const listFor = (run: RunName): readonly Operation[] => [
-    ...operationsOfActivities(runs[run].trace),
+    ...operationsOfActivities(runs[run].trace, routes),
     ...operationsOfProgram(runs[run].trace, ofScript[run]),
     ...Array.from(work[run], ([key, alike]) => operationOfParts('part', key, alike)),
   ];
@@ -92,40 +96,57 @@ const startedActivities = oncePerTrace((trace): readonly SpanIndex[] => {
   return listed.filter((span) => kind[span] !== spanCode.test || outcome[span] !== activityCode.skipped);
 });
 
-function operationsOfActivities(trace: Trace): readonly Operation[] {
-  const byName = Map.groupBy(startedActivities(trace), (span) => `${trace.spans.kind[span]} ${trace.strings[trace.spans.name[span]]}`);
-  const recorded = Array.from(byName, ([key, spans]) => operationOfActivities(trace, key, spans));
+function requestsOf(trace: Trace): readonly NamedRequest[] {
+  const { kind, name } = trace.spans;
+  const requests = startedActivities(trace).filter((span) => kind[span] === spanCode.request);
+  return requests.map((span) => ({ name: trace.strings[name[span]], hasSucceeded: endOf(trace, span) === 'succeeded' }));
+}
+
+function operationsOfActivities(trace: Trace, routes: ReadonlyMap<string, string>): readonly Operation[] {
+  const nameOf = (span: SpanIndex): string => {
+    const name = trace.strings[trace.spans.name[span]];
+    return trace.spans.kind[span] === spanCode.request ? (routes.get(name) ?? name) : name;
+  };
+  const byName = Map.groupBy(startedActivities(trace), (span) => `${trace.spans.kind[span]} ${nameOf(span)}`);
+  const recorded = Array.from(byName, ([key, spans]) => operationOfActivities(trace, key, nameOf(spans[0]), spans));
   const counted = [...servedKinds, 'operation' as const].map((kind) => operationOfOmitted(trace, kind));
   return [...recorded, ...counted.filter(({ count }) => count > 0)];
 }
 
 /** An attempt that its queue has postponed has neither succeeded nor failed. */
-function endOf(trace: Trace, span: SpanIndex): 'succeeded' | 'failed' | 'postponed' | 'open' {
+function endOf(trace: Trace, span: SpanIndex): 'succeeded' | 'refused' | 'failed' | 'postponed' | 'open' {
   const outcome = trace.spans.outcome[span];
-  if (outcome === activityCode.succeeded) return 'succeeded';
+  if (outcome === activityCode.succeeded) return isRefused(trace, span) ? 'refused' : 'succeeded';
   if (outcome === activityCode.skipped) return 'postponed';
   const isDropped = outcome === activityCode.unfinished && !Number.isNaN(trace.spans.endNs.at(span));
   return isDropped || hasFailed(trace, span) ? 'failed' : 'open';
 }
 
-function operationOfActivities(trace: Trace, key: string, spans: readonly SpanIndex[]): Operation {
-  const { thread, startNs, endNs, status } = trace.spans;
+function isRefused(trace: Trace, span: SpanIndex): boolean {
+  if (trace.spans.kind[span] !== spanCode.request) return refusalOf(trace, span) !== '';
+  if (trace.spans.status[span] >= minClientError) return true;
+  return requestedOperationsOf(trace, span).some((operation) => endOf(trace, operation) === 'refused');
+}
+
+function operationOfActivities(trace: Trace, key: string, name: string, spans: readonly SpanIndex[]): Operation {
+  const { thread, startNs, endNs } = trace.spans;
   const kind = spanKinds[trace.spans.kind[spans[0]]];
-  const { succeeded = [], failed = [], open = [] } = Object.groupBy(spans, (span) => endOf(trace, span));
+  const { succeeded = [], refused = [], failed = [], open = [] } = Object.groupBy(spans, (span) => endOf(trace, span));
   const sampleOf = (span: SpanIndex): TimeSample => sampleBetween(trace, thread[span], startNs.at(span), endNs.at(span));
-  const typical = succeeded.length > 0 ? succeeded : failed;
+  const typical = succeeded.length > 0 ? succeeded : [...failed, ...refused];
   const detailed = traceHas(trace, 'no gaps') ? typical.filter((span) => !isWatched(trace, span)) : [];
   return {
     key,
     kind,
-    name: trace.strings[trace.spans.name[spans[0]]],
+    name,
+    paths: [...new Set(spans.map((span) => trace.strings[trace.spans.name[span]]))].filter((each) => each !== name),
     count: spans.length,
     samples: succeeded.map(sampleOf),
     openSamples: open.map((span) => ({ ns: (endNs.at(span) || runDuration(trace.header)) - startNs.at(span), noiseNs: 0 })),
     isPartial: omittedActivities(trace, kind).count > 0,
     commands: detailed.map((span) => countCommands(trace, span)),
     failed: failed.length,
-    refused: kind === 'request' ? succeeded.filter((span) => status[span] >= minClientError).length : 0,
+    refused: refused.length,
     parts: () => typicalParts(trace, succeeded),
   };
 }
@@ -199,7 +220,18 @@ function operationOfParts(kind: OperationKind, key: string, parts: readonly Time
   const noiseOf = (part: TimePart): Nanoseconds => (isOverhead(part) ? part.ns : (part.cpuWaitNs ?? 0));
   const sample = { ns: totalTime(parts), noiseNs: sumOf(parts, noiseOf) };
   const counts = { count: 1, failed: 0, refused: 0 };
-  return { key, kind, name: '', ...counts, samples: [sample], openSamples: [], isPartial: false, commands: [], parts: () => parts };
+  return {
+    key,
+    kind,
+    name: '',
+    paths: [],
+    ...counts,
+    samples: [sample],
+    openSamples: [],
+    isPartial: false,
+    commands: [],
+    parts: () => parts,
+  };
 }
 
 function commandsUntil(trace: Trace, untilNs: Nanoseconds): readonly number[] {

@@ -28,6 +28,8 @@ export interface DiffReport {
 }
 
 interface ReportedOperation extends Pick<OperationRow, 'name' | 'kind'>, Readonly<Record<RunName, OperationFigures | null>> {
+  /** Set if requests with these names count for the route. */
+  readonly paths?: readonly string[];
   readonly change: 'faster' | 'slower' | 'same' | 'unknown';
   readonly part: { readonly label: string; readonly place: SourceLocation | null } | null;
 }
@@ -86,7 +88,7 @@ export function createDiff(
   return { report, comparison };
 }
 
-function reportOperation({ name, kind, A, B, verdict, part }: OperationRow): ReportedOperation {
+function reportOperation({ name, kind, paths, A, B, verdict, part }: OperationRow): ReportedOperation {
   const change = isBeyondSpread(verdict) || verdict === 'same' ? verdict : 'unknown';
-  return { name, kind, A, B, change, part: part && { label: part.label, place: part.place } };
+  return { name, kind, ...(paths.length > 0 && { paths }), A, B, change, part: part && { label: part.label, place: part.place } };
 }

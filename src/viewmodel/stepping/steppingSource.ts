@@ -10,6 +10,7 @@ import { scopeIndexOf } from '../../analysis/values/scopeIndex.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { writersOf } from '../../analysis/values/writers.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { loadedKeysOf } from '../../model/trace/fileKeys.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { RecordingStart } from '../../protocol/recordingStart.ts';
@@ -54,17 +55,6 @@ function filesOf(trace: Trace): RecordedFiles {
   const modules = observationsOf(trace, 'moduleRead').map(({ path }) => path);
   const paths = new Set([...withSites, ...keys.keys(), ...modules]);
   return { cwd: trace.header.cwd, files: Array.from(paths, (path) => ({ path, key: keys.get(path) ?? null })) };
-}
-
-/** By path; null if the run has loaded several versions of the file. */
-function loadedKeysOf({ sources, strings }: Trace): ReadonlyMap<string, string | null> {
-  const keys = new Map<string, string | null>();
-  sources.facts.forEach(({ fileKey }, source) => {
-    if (fileKey === undefined) return;
-    const path = strings[sources.file[source]];
-    keys.set(path, keys.has(path) && keys.get(path) !== fileKey ? null : fileKey);
-  });
-  return keys;
 }
 
 function openRecording(index: TraceIndex, start: RecordingStart): Recording | null {

@@ -17,7 +17,7 @@ describe('the verdict on a time', () => {
     ['same', 'a drift of less than a tenth', around(100, 0.01), around(108, 0.01)],
     ['same', 'a drift of less than a millisecond', around(0.4), around(0.9)],
     ['few', 'four samples', around(100, 1, 4), around(500)],
-    ['few', 'five samples with an outlier', [...around(100, 1, 4), 900], around(130, 1, 5)],
+    ['chance', 'five samples with an outlier', [...around(100, 1, 4), 900], around(130, 1, 5)],
   ])('is "%s" for %s', (verdict, _name, before, after) => {
     expect(judgeTime(samples(before), samples(after))).toBe(verdict);
   });

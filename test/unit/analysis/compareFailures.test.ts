@@ -3,9 +3,10 @@
 import { expect, it } from 'vitest';
 import { activityCode, spanCode } from '../../../src/model/codes.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
+import type { OperationRow } from '../../../src/protocol/comparison.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { describeComparison } from '../../../src/report/comparison.ts';
-import { toneOf } from '../../../src/report/operationTable.ts';
+import { columnsFor, type OperationColumn, toneOf } from '../../../src/report/operationTable.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 const ms = 1e6;
@@ -48,6 +49,12 @@ function runOf(groups: readonly Requests[], { isLive = false, code = 0, omitted 
 function compare(A: ReturnType<typeof runOf>, B: ReturnType<typeof runOf>) {
   const report = describeComparison({ A, B });
   return { ...report, row: report.operations.find(({ name }) => name === 'GET /report')! };
+}
+
+function cellOf(row: OperationRow, column: OperationColumn['id']): string | undefined {
+  return columnsFor([row])
+    .find(({ id }) => id === column)
+    ?.textOf(row);
 }
 
 const healthy = runOf([
@@ -109,6 +116,44 @@ it('leads with the failures of a route that only the later run has', () => {
 it('does not call a route faster that now refuses its requests', () => {
   const { summary, row } = compare(healthy, runOf([[25, 'refused', 1]]));
   expect([summary, row.verdict, row.B!.failed]).toEqual([null, 'unlike', 0]);
+});
+
+it('has no time for a refused request', () => {
+  const after = runOf([
+    [15, 'refused', 1],
+    [10, 'ok', 80],
+  ]);
+  const { row } = compare(runOf([[25, 'ok', 80]]), after);
+  expect(row).toMatchObject({ verdict: 'same', B: { count: 25, refused: 15, medianNs: 80 * ms } });
+  expect(cellOf(row, 'refused')).toBe('0 → 15');
+});
+
+it('counts a request that has failed before its routing for the route that fits its path', () => {
+  const after = runOf([
+    [8, 'ok', 20, 'GET /teams/:team'],
+    [8, 'error', 1, 'GET /teams/red'],
+    [2, 'ok', 20, 'GET /teams/mine'],
+  ]);
+  const { headline, operations } = compare(runOf([[16, 'ok', 80, 'GET /teams/:team']]), after);
+  expect(headline).toBe('GET /teams/:team (counted with GET /teams/red) failed in B (8 of 16), but not in A.');
+  const routes = operations.filter(({ kind }) => kind === 'request');
+  expect(routes.map(({ name, verdict }) => `${name} ${verdict}`)).toEqual(['GET /teams/:team unlike', 'GET /teams/mine unpaired']);
+});
+
+it.each(['error', 'refused'] as const)('claims no gain for a route if more requests of an unknown route end as %s', (ending) => {
+  const after = runOf([
+    [8, 'ok', 20],
+    [8, ending, 1, 'GET (not found)'],
+  ]);
+  expect(compare(runOf([[16, 'ok', 80]]), after).row.verdict).toBe('unlike');
+});
+
+it('blames chance, and not the number of samples, if an outlier hides a change', () => {
+  const after = runOf([
+    [5, 'ok', 20],
+    [1, 'ok', 200],
+  ]);
+  expect(cellOf(compare(runOf([[12, 'ok', 80]]), after).row, 'change')).toBe('may be chance');
 });
 
 it('calls a route faster if the same share of its requests fails', () => {

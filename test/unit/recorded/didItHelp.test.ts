@@ -19,7 +19,7 @@ const textOf = (diff: Diff, width = Number.POSITIVE_INFINITY): string =>
 
 it('leads with the route whose awaits became concurrent, and lists the differences of order after the table', async () => {
   const diff = createDiff(await library(), await library({ IS_PARALLEL: '1' }));
-  const figures = { count: 10, medianNs: expect.any(Number), p95Ns: expect.any(Number), commands: 0, failed: 0 };
+  const figures = { count: 10, medianNs: expect.any(Number), p95Ns: expect.any(Number), commands: 0, failed: 0, refused: 0 };
   const part = { label: expect.stringContaining('lookUp'), place: expect.objectContaining({ line: lineOf('sleep(Number(LOOKUP_MS') }) };
   expect(diff.report.operations[0]).toEqual({ name: 'GET /books', kind: 'request', A: figures, B: figures, change: 'faster', part });
   expect(diff.report.operations.find(({ name }) => name === 'GET /authors')).toMatchObject({ change: 'same', part: null });
@@ -87,6 +87,37 @@ console.log('waited', ${ms});`;
   const parts = diff.report.operations.filter(({ kind, name }) => kind === 'part' && name.includes('timer'));
   expect(parts).toMatchObject([3, 4].map((line) => ({ A: { count: 1 }, B: { count: 1 }, change: 'unknown', part: { place: { line } } })));
   expect(textOf(diff)).toMatch(/^The runs printed different output\..*1\. A printed "waited 2500".*\nThe run took .* \(one sample\)\./s);
+});
+
+it('compares waits by their lines only while their file is unchanged', () => {
+  const runOf = (fileKey: string, timersMs: readonly number[]) => {
+    let nowNs = 1e6;
+    const segment = segmentOf({}, (records) => {
+      records.string('Timeout');
+      const [first, ...others] = timersMs.map((_, at) => site('call', 'setTimeout', at + 1));
+      records.sourceFile('/app/app.ts', [{ ...first, fileKey }, ...others]);
+      for (const [at, ms] of timersMs.entries()) {
+        records.createdAt(at + 1);
+        records.asyncInit(nowNs, at + 2, 1, at + 1);
+        if (at > 0) records.asyncAfter(nowNs, at + 1);
+        nowNs += ms * 1e6;
+        records.asyncBefore(nowNs, at + 2);
+      }
+      records.asyncAfter(nowNs, timersMs.length + 1);
+      records.end(nowNs, 0, 0);
+    });
+    return { trace: replay({ ...testManifest, ended: { atNs: nowNs, code: 0, signal: null } }, [segment]), damage: null };
+  };
+  const waitsOf = (B: ReturnType<typeof runOf>) =>
+    describeComparison({ A: runOf('first', [900, 400]), B })
+      .operations.filter(({ kind, name }) => kind === 'part' && name.includes('timer'))
+      .map(({ name, part }) => [name.endsWith('on several lines'), Math.round(part!.A / 1e6), Math.round(part!.B / 1e6)]);
+
+  expect(waitsOf(runOf('edited', [5, 900, 400]))).toEqual([[true, 1300, 1305]]);
+  expect(waitsOf(runOf('first', [300, 400]))).toEqual([
+    [false, 900, 300],
+    [false, 400, 400],
+  ]);
 });
 
 it('keeps the Markdown of many operations with long names within 2,000 tokens', async () => {
