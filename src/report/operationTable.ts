@@ -1,9 +1,9 @@
 // The columns and cells of the table of operations, and the titles of the lists around it, for every place that shows a comparison.
 
 import type { RunName } from '../analysis/diff/difference.ts';
-import { nameWithPaths } from '../analysis/diff/requestRoutes.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
 import { sumOf } from '../model/sumOf.ts';
+import { nameWithPaths } from '../model/texts/nameWithPaths.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { ComparisonReport, OperationRow, ShownDifference } from '../protocol/comparison.ts';
 import { formatCount, formatDuration, formatPercent } from '../text/format.ts';

@@ -1,9 +1,9 @@
 // Decides whether an operation fails more often in one of two runs, and says so.
 
 import { sumOf } from '../../model/sumOf.ts';
+import { nameWithPaths } from '../../model/texts/nameWithPaths.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { RunName } from './difference.ts';
-import { nameWithPaths } from './requestRoutes.ts';
 
 interface Counts {
   readonly count: number;

@@ -1,7 +1,5 @@
 // Finds the route of the requests that have ended before a router has matched them, and so are named after their path.
 
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-
 export interface NamedRequest {
   /** Such as `GET /users/:name` or `GET /users/ann`. */
   readonly name: string;
@@ -28,10 +26,4 @@ function fits(path: string, route: string): boolean {
   const segments = path.replace(/\/$/, '').split('/');
   const patterns = route.split('/');
   return segments.length === patterns.length && patterns.every((pattern, at) => pattern === segments[at] || parameter.test(pattern));
-}
-
-/** A trace can't tell such a path from a route of its own that always fails, so each count of a route names the paths in it. */
-export function nameWithPaths(route: string, paths: readonly string[]): TranslatableText {
-  if (paths.length === 1) return translatableText('{0} (counted with {1})', route, paths[0]);
-  return translatableText('{0} (counted with {1} and others)', route, paths[0]);
 }
