@@ -44,16 +44,18 @@ export class MessageWriter {
   readonly #drafts = new Set<Draft>();
   /** Undefined until the first failure. */
   #index: LiteralIndex | undefined;
-  /** Undefined if the run records no messages. */
+  /** Undefined if the run records no messages. A search of all orders needs none, and can't reuse a process that has built the index. */
   readonly #source: ProgramSource | undefined;
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
-    this.#source = tracer.contract.recordsOutput ? programSourceOf(tracer) : undefined;
+    const { recordsOutput, tracksAccesses } = tracer.contract;
+    this.#source = recordsOutput && !tracksAccesses ? programSourceOf(tracer) : undefined;
   }
 
   /** `messages`: those of an error and of its causes. */
   write(error: number, messages: readonly HeldMessage[]): void {
+    if (this.#source === undefined) return;
     const { recorder, contract } = this.#tracer;
     for (const [depth, message] of messages.entries()) {
       const draft = { error, depth, message, written: undefined };
@@ -76,8 +78,8 @@ export class MessageWriter {
 
   /** The text for a record that can't be written again. While the thread goes on, it has only what one more portion of the index finds. */
   reduceNow(message: HeldMessage, isThreadEnding: boolean): string {
-    let text = '';
-    let mayImprove = true;
+    let text = omission;
+    let mayImprove = this.#source !== undefined;
     while (mayImprove) {
       const { isComplete } = this.#scan(portionLength, [message]);
       keepingLastMatch(() => {
