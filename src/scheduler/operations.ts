@@ -3,6 +3,7 @@
 import { hashText } from '../model/schedule/random.ts';
 import type { StepId } from '../model/schedule/schedule.ts';
 import { type StepKind, stepTraits } from '../model/schedule/stepKinds.ts';
+import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { AnswerEnds } from './servers/answerEnds.ts';
 import type { Site } from './sites.ts';
 import type { VirtualTime } from './virtualTime.ts';
@@ -238,4 +239,10 @@ function takeBytes(held: Callback[], length: number): Callback {
     missing -= chunk.bytes!.length;
   }
   return taken;
+}
+
+/** Such as `cp (backup.js:12)`. */
+export function describeCall({ site }: Operation): string {
+  const location = site.userCode ?? site.call;
+  return location === null ? site.api : `${site.api} (${shortLocation(location)})`;
 }

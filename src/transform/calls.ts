@@ -8,7 +8,7 @@ import { addAwaitedEvent } from './awaitedEvents.ts';
 import { factsOfReaction, factsOfTimer } from './callbackNames.ts';
 import { factsOfForwarding } from './forwardedPromises.ts';
 import { planListenerProbe } from './listeners.ts';
-import { isInEndlessLoop } from './loops.ts';
+import { isInEndlessLoop, isInRecursion } from './loops.ts';
 import { calleeName, lastSegment, type NamedPart } from './names.ts';
 import { wrappedPackageOf } from './packageCallbacks.ts';
 import { type CallNode, is, type Node, unwrap } from './syntax.ts';
@@ -39,6 +39,7 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
           ...factsOfChain(node, callee, walk),
           ...factsOfCallback(node, callee, walk),
           ...factsOfWait(node, callee.builtin, walk),
+          ...(callee.builtin === 'then' && isInRecursion(walk.tree.pathOf(node), walk) && { isInRecursion: true }),
           ...((callee.builtin === 'Promise' || callee.builtin === 'then') && factsOfForwarding(node, walk.tree)),
         }),
         scope,

@@ -11,7 +11,9 @@ import { is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 const comparison = /^(?:[<>]=?|[!=]==?)$/;
-/** By loop. Each `await` within it asks again. */
+/** A name that is neither the start of a text nor a member of another object than `this`. */
+const plainName = /(?<=this\.#?|^|[^\w$.#'"`])[\w$]+|$/g;
+/** By loop or function. Each `await` within it asks again. */
 const verdicts = new WeakMap<Node, boolean>();
 
 /** Whether its function has loops around it, and all of them are counted. */
@@ -49,6 +51,60 @@ export function takesNextItem(path: Path | undefined, parent: Node): boolean {
     if (!isFunction(node)) forEachChild(node, (child) => nodes.push(child));
   }
   return true;
+}
+
+/** Whether this `await` or `for await` may wait for the next round of a loop that ends its function. */
+export function mayIdle(path: Path | undefined, walk: Walk): boolean {
+  let loop: Path | undefined;
+  for (let at = path; at !== undefined && !isFunction(at.node); at = at.parent) {
+    if (!isLoop(at.node)) continue;
+    // The body of a `for await` has an item.
+    if (at !== path && is(at.node, 'ForOfStatement')) return false;
+    if (!verdicts.has(at.node)) verdicts.set(at.node, isCounted(at.node, walk));
+    if (verdicts.get(at.node)) return false;
+    loop = at;
+  }
+  return loop !== undefined && endsFunction(loop) && !takesItemBefore(loop.node, path!.node);
+}
+
+function endsFunction({ node, parent }: Path): boolean {
+  if (parent === undefined) return false;
+  const around = parent.node;
+  if (isFunction(around)) return true;
+  if (is(around, 'BlockStatement')) return around.body.at(-1) === node && endsFunction(parent);
+  if (is(around, 'TryStatement')) return !around.finalizer && endsFunction(parent);
+  return is(around, 'LabeledStatement', 'IfStatement') && endsFunction(parent);
+}
+
+function takesItemBefore(node: Node, wait: Node): boolean {
+  if (node.start >= wait.start || isFunction(node)) return false;
+  if (is(node, 'ExpressionStatement') && is(node.expression, 'AwaitExpression')) return false;
+  let takesItem = is(node, 'AwaitExpression');
+  forEachChild(node, (child) => {
+    takesItem ||= takesItemBefore(child, wait);
+  });
+  return takesItem;
+}
+
+/** Whether the function around this code mentions its own name in its body. */
+export function isInRecursion(path: Path | undefined, { source }: Walk): boolean {
+  const around = closest(path, isFunction);
+  if (around === undefined || !isFunction(around.node)) return false;
+  const { node } = around;
+  if (!verdicts.has(node)) {
+    const own = ownNameOf(around);
+    const body = source.slice(node.body!.start, node.end);
+    verdicts.set(node, own !== undefined && body.includes(own) && body.match(plainName)!.includes(own));
+  }
+  return verdicts.get(node)!;
+}
+
+function ownNameOf({ node, parent }: Path): string | undefined {
+  const holder = parent?.node;
+  const candidates = [node, holder].flatMap((each) => ['id', 'key', 'left'].map((key): Node | undefined => each && Reflect.get(each, key)));
+  const named = candidates.find((each) => each);
+  if (is(named, 'PrivateName')) return named.id.name;
+  return named && lastSegment(named)?.name.replace('#', '');
 }
 
 function isEndless(node: Node): boolean {

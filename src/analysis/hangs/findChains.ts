@@ -63,7 +63,7 @@ function needsOf({ pendingPromises: { needs, needsEnd } }: Trace, row: PendingPr
 }
 
 /** What a task awaits is judged with that task, and what has lost a race is not needed. */
-function coveredRows(trace: Trace): Set<PendingPromiseIndex> {
+export function coveredRows(trace: Trace): Set<PendingPromiseIndex> {
   const { awaits, count, hasLostRace } = trace.pendingPromises;
   const rows = new Set<PendingPromiseIndex>(awaits.promise);
   for (let row = 0; row < count; row++) if (hasLostRace[row] === 1) rows.add(row);

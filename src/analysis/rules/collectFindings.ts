@@ -105,7 +105,10 @@ export function compareRank(a: Ranked, b: Ranked): number {
 }
 
 /** Removes the findings that comments in the source silence. O(sources + findings). */
-function withoutIgnored({ sources, strings }: Trace, findings: readonly Finding[]): readonly Finding[] {
+export function withoutIgnored<Each extends Pick<Finding, 'rule' | 'location'>>(
+  { sources, strings }: Trace,
+  findings: readonly Each[],
+): readonly Each[] {
   const comments = [];
   for (let source = 1; source < sources.count; source++) {
     const kind = sources.kind[source];

@@ -58,7 +58,7 @@ export function outermostTasks(graph: WaitGraph): Uint32Array {
 }
 
 /** Tasks that wait for a timer, which the program did not, and those that `Promise.race` or a similar function no longer needed. */
-function findDispensable(graph: WaitGraph): (node: WaitNode) => boolean {
+export function findDispensable(graph: WaitGraph): (node: WaitNode) => boolean {
   const { trace, needs, neededBy } = graph;
   const { waits, pendingPromises } = trace;
   const timers = pendingTimersOf(trace);

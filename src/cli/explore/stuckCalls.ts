@@ -1,4 +1,4 @@
-// Decides whether a scheduled run has left calls stuck, by asking the rules `deadlock` and `never-settled` about a traced replay.
+// Decides whether a scheduled run has left calls stuck, by asking the rules of `check` about a traced replay.
 //
 // The scheduler only knows at which lines calls still wait. A run without such lines is traced only if it has left work undone. A run that
 // leaves as many calls at the same lines as an earlier one that has passed is not traced, so an idle consumer costs one replay.
@@ -8,7 +8,8 @@ import { findUnknownHolders } from '../../analysis/hangs/unknownHolders.ts';
 import { findAllAtEnd } from '../../analysis/left/findLeft.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
-import { findStuckCalls } from '../../analysis/rules/stuckCalls.ts';
+import { findOpenWaits } from '../../analysis/rules/openWaits.ts';
+import { findStuckCalls, isAboutRecursion } from '../../analysis/rules/stuckCalls.ts';
 import { hasDiverged } from '../../explore/divergence.ts';
 import { orderOf } from '../../explore/run.ts';
 import { TimeLimit } from '../../explore/timeLimit.ts';
@@ -28,7 +29,7 @@ import { translateText } from '../../text/translate.ts';
 
 interface Verdict {
   readonly deadlock: StuckFinding | undefined;
-  /** The warnings of `never-settled`. It is undefined if no trace has shown the run. */
+  /** The warnings about calls that still wait. It is undefined if no trace has shown the run. */
   readonly warnings: readonly StuckFinding[] | undefined;
   /** Such as `bank.js:12`. */
   readonly waitingPlaces: readonly string[];
@@ -50,6 +51,9 @@ export class StuckCalls {
   /** By that reason and the order of a run. */
   readonly #verdicts = new Map<string, Promise<Verdict>>();
   readonly #undoneWork = new Set<string>();
+  /** By place: in how many of the {@link #finishedRuns} a consumer was left waiting there. */
+  readonly #idleRuns = new Map<string, number>();
+  #finishedRuns = 0;
 
   constructor(command: ScheduledCommand, timeLimit: TimeLimit = new TimeLimit()) {
     this.#command = command;
@@ -79,15 +83,30 @@ export class StuckCalls {
     return { ...run, deadlock: found, isLeftWaiting: waitingPlaces.length > 0 };
   }
 
-  /** For a run that was traced to this file, which is deleted. Each warning fails it. */
+  /** For a run that was traced to this file, which is deleted. Each warning fails it, unless it may be about an idle consumer. */
   judgeTraced(run: ScheduledRun, path: string): ScheduledRun {
     const trace = run.ended === 'timeLimit' ? undefined : loadTrace(path);
     removeOwn(path);
     if (trace === undefined && run.ended === 0) this.#command.limits.add([['uncheckedWait', 'an unknown line']]);
     if (trace === undefined) return run;
-    const judged = withVerdict(run, verdictOf(trace), () => true);
+    const recursive = findStuckCalls(trace).filter((finding) => isAboutRecursion(trace, finding));
+    const uncertain = recursive.map((finding) => describeFinding(finding).place);
+    const judged = withVerdict(run, verdictOf(trace), ({ place }) => !uncertain.includes(place));
+    if (run.ended === 0) this.#command.limits.add(uncertain.map((place) => ['maybeStuck', place ?? 'an unknown line']));
     if (judged.neverSettled === undefined) this.#noteDoubts(trace, judged);
+    if (run.ended === 0 && (judged.deadlock ?? judged.neverSettled) === undefined) this.#doubtOpenWaits(trace);
     return judged;
+  }
+
+  /** A call is known to be idle only if it waits for more work, and if every order that passes leaves it there. */
+  #doubtOpenWaits(trace: Trace): void {
+    const waits = findOpenWaits(trace);
+    const placesOf = (mayIdle: boolean): readonly string[] =>
+      waits.filter((wait) => wait.mayIdle === mayIdle).map(({ location }) => shortLocation(location));
+    if (!isCutOff(trace)) this.#finishedRuns++;
+    for (const place of new Set(placesOf(true))) this.#idleRuns.set(place, (this.#idleRuns.get(place) ?? 0) + 1);
+    const sometimesEnding = [...this.#idleRuns].filter(([, runs]) => runs < this.#finishedRuns).map(([place]) => place);
+    this.#command.limits.add([...placesOf(false), ...sometimesEnding].map((place) => ['maybeStuck', place]));
   }
 
   async #find(run: ScheduledRun, reason: string): Promise<Verdict> {

@@ -23,6 +23,9 @@ import { maxCountedPasses } from './choices.ts';
  * - `unknownFunction`: with `--all`, the program has called this function of Node.js, which is neither modelled nor known to be harmless.
  * - `unsplitFile`: with `--all`, another step races with this file operation, which does not take effect at one moment.
  * - `varyingSleep`: with `--all`, this line has slept for a random or measured time before the timeout of a test.
+ * - `uncertainTimeout`: with `--all`, this callback comes after the timeout of a test only if the delays of other callbacks count.
+ * - `maybeStuck`: with `--all`, a call was left waiting at this line, and is not known to be idle.
+ * - `randomName`: with `--all`, this line may decide by the name of a temporary folder or by the id of a process.
  * - `overlappingFiles`: with `--all`, this line has used files synchronously during a file operation, and one of the two is a change.
  * - `sharedBuffer`: with `--all`, the thread pool has got a buffer that the program has too, at or after this line.
  * - `unreferenced`: with `--all`, a callback of this API was pending that does not keep the process running.
@@ -52,6 +55,9 @@ export type LimitKind =
   | 'unknownFunction'
   | 'unsplitFile'
   | 'varyingSleep'
+  | 'uncertainTimeout'
+  | 'maybeStuck'
+  | 'randomName'
   | 'overlappingFiles'
   | 'sharedBuffer'
   | 'unreferenced'
@@ -168,6 +174,18 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   varyingSleep: (names) =>
     translatableText(
       'A test with a timeout sleeps for a time that depends on chance or on a clock, so it is unknown how long its sleeps can take: {0}.',
+      names,
+    ),
+  uncertainTimeout: (names) =>
+    translatableText('Not checked: whether a test reaches its timeout depends on which of its concurrent sleeps it waits for: {0}.', names),
+  maybeStuck: (names) =>
+    translatableText(
+      'Not checked: calls were left waiting that may be stuck rather than idle: {0}. If a wait is meant to stay open, put // trace-concurrency-ignore never-settled above it.',
+      names,
+    ),
+  randomName: (names) =>
+    translatableText(
+      'The program may decide by the name of a temporary folder or the id of a process, and other values were not tried: {0}.',
       names,
     ),
   sharedMemory: (names) =>

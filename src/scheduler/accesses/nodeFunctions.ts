@@ -85,6 +85,56 @@ export const functionOwners: Readonly<Record<string, Owner>> = {
     unknown: 'availableMemory execve getActiveResourcesInfo initgroups kill memoryUsage setegid seteuid setgid setgroups setuid',
   },
   'process.memoryUsage': { module: 'process', path: ['memoryUsage'], unknown: 'rss' },
+  'process.report': { module: 'process', path: ['report'], unknown: 'getReport writeReport' },
+  crypto: {
+    module: 'crypto',
+    modelled: 'getRandomValues prng pseudoRandomBytes randomBytes randomFill randomFillSync randomInt randomUUID rng',
+    harmless: `argon2 argon2Sync Certificate Cipheriv createCipheriv createDecipheriv createHash createHmac createMac createPublicKey
+      createSecretKey createVerify decapsulate Decipheriv diffieHellman getCipherInfo getCiphers getCurves getFips getHashes getMacs hash Hash
+      hkdf hkdfSync Hmac KeyObject pbkdf2 pbkdf2Sync privateDecrypt publicDecrypt scrypt scryptSync timingSafeEqual verify Verify
+      X509Certificate`,
+    unknown: `checkPrime checkPrimeSync createDiffieHellman createDiffieHellmanGroup createECDH createPrivateKey createSign DiffieHellman
+      DiffieHellmanGroup ECDH encapsulate generateKey generateKeyPair generateKeyPairSync generateKeySync generatePrime generatePrimeSync
+      getDiffieHellman parsePKCS12 privateEncrypt publicEncrypt randomUUIDv7 secureHeapUsed setEngine setFips sign Sign`,
+  },
+  'crypto.subtle': {
+    module: 'crypto',
+    path: ['subtle', '__proto__'],
+    harmless: 'decapsulateBits decapsulateKey decrypt deriveBits deriveKey digest exportKey getPublicKey importKey unwrapKey verify',
+    unknown: 'encapsulateBits encapsulateKey encrypt generateKey sign wrapKey',
+  },
+  perf_hooks: {
+    module: 'perf_hooks',
+    modelled: 'createHistogram eventLoopUtilization monitorEventLoopDelay timerify',
+    harmless: `importHistogram Performance PerformanceEntry PerformanceMark PerformanceMeasure PerformanceObserver
+      PerformanceObserverEntryList PerformanceResourceTiming`,
+    unknown: 'createSlidingWindowHistogram',
+  },
+  util: {
+    module: 'util',
+    harmless: `aborted callbackify convertProcessSignalToExitCode debug debuglog deprecate diff format formatWithOptions getCallSites
+      getSystemErrorMap getSystemErrorMessage getSystemErrorName inherits inspect isArray isDeepStrictEqual isPartialDeepStrictEqual
+      markPromiseAsHandled MIMEParams MIMEType parseArgs parseEnv promisify setTraceSigInt stripVTControlCharacters styleText TextDecoder
+      TextEncoder toUSVString transferableAbortController transferableAbortSignal`,
+    unknown: 'debounce throttle',
+  },
+  child_process: {
+    module: 'child_process',
+    modelled: 'ChildProcess exec execFile fork spawn',
+    unknown: 'execFileSync execSync spawnSync',
+  },
+  net: {
+    module: 'net',
+    modelled: 'connect createConnection createServer Server Socket Stream',
+    harmless: `BlockList getDefaultAutoSelectFamily getDefaultAutoSelectFamilyAttemptTimeout isIP isIPv4 isIPv6 setDefaultAutoSelectFamily
+      setDefaultAutoSelectFamilyAttemptTimeout SocketAddress`,
+    unknown: 'BoundSocket',
+  },
+  vm: {
+    module: 'vm',
+    harmless: 'compileFunction createContext createScript isContext runInContext runInNewContext runInThisContext Script',
+    unknown: 'measureMemory',
+  },
   v8: {
     module: 'v8',
     harmless: 'cachedDataVersionTag DefaultDeserializer DefaultSerializer deserialize Deserializer serialize Serializer',
@@ -95,7 +145,7 @@ export const functionOwners: Readonly<Record<string, Owner>> = {
 };
 
 /** The methods of the classes that no module exports. */
-export const hiddenOwners: Readonly<Record<'filehandle' | 'timeout' | 't', FunctionClasses>> = {
+export const hiddenOwners: Readonly<Record<'filehandle' | 'timeout' | 't' | 'weakRef' | 'finalizationRegistry', FunctionClasses>> = {
   filehandle: {
     modelled: `appendFile chmod chown createReadStream createWriteStream datasync read readableWebStream readFile readLines readv stat sync
       truncate utimes write writeFile writev`,
@@ -103,6 +153,8 @@ export const hiddenOwners: Readonly<Record<'filehandle' | 'timeout' | 't', Funct
   },
   timeout: { modelled: 'close hasRef ref refresh unref' },
   t: { modelled: `plan test waitFor ${testHooks}`, harmless: 'diagnostic log runOnly skip todo' },
+  weakRef: { unknown: 'deref' },
+  finalizationRegistry: { harmless: 'unregister', unknown: 'register' },
 };
 
 /** Returns the names of the owner's public functions that `listed` lacks. Only a getter of a class is read, because others have effects. */

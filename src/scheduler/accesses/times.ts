@@ -7,6 +7,7 @@
 //     const order = { id, createdAt: new Date() };      timeFields.ts follows it from here
 //     if (Date.now() > deadline) …                      any other use makes the program depend on the clock
 
+import { basename } from 'node:path';
 import { types } from 'node:util';
 import { attempt } from '../../model/attempt.ts';
 import { DerivedValues, listDurations, type ValueRow } from './derivedValues.ts';
@@ -16,7 +17,7 @@ import type { Heap } from './heap.ts';
 import type { Platform } from './platform.ts';
 import { isOutputCaptured, PrintedTimes } from './printedTimes.ts';
 import type { TimeBuiltIns } from './timeBuiltIns.ts';
-import { TimeFields } from './timeFields.ts';
+import { keyReadBy, TimeFields } from './timeFields.ts';
 
 const targetRoles: ReadonlySet<string> = new Set(['declaration', 'parameter', 'item', 'setVariable']);
 
@@ -91,6 +92,8 @@ export class Times {
     this.#fields.noteHolder(row);
     const fileReader = this.ofFiles.findReader(row);
     if (fileReader !== undefined) this.#onDependence(fileReader);
+    // This field is a reading too, but no call announces it.
+    if (keyReadBy(row.spot) === 'timeOrigin') this.#onDependence(`${basename(row.file)}:${row.spot.line}`);
     if (this.#origins.size === 0) return;
     const unseen = this.#derived.findUnseenParameter(row) ?? this.#findExported(row);
     if (unseen !== undefined) this.#onDependence(unseen);

@@ -7,7 +7,7 @@ import type { Sites } from '../sites.ts';
 import { type FunctionClasses, functionOwners, hiddenOwners, listFunctionsExcept } from './nodeFunctions.ts';
 
 /** The program can reach these without loading a module. */
-const reachableModules = ['fs/promises', 'process', 'timers', 'timers/promises'];
+const reachableModules = ['crypto', 'fs/promises', 'process', 'timers', 'timers/promises'];
 
 /** @param onCall - gets a name such as `fs.statfs` */
 export function watchUnknownFunctions(internals: Internals, sites: Sites, onCall: (name: string) => void): void {
@@ -34,6 +34,8 @@ export function watchUnknownFunctions(internals: Internals, sites: Sites, onCall
   for (const name of reachableModules) process.getBuiltinModule(name);
   watchPrototype('filehandle', internals.module('internal/fs/promises').FileHandle);
   watchPrototype('timeout', internals.module('internal/timers').Timeout);
+  watchPrototype('weakRef', WeakRef);
+  watchPrototype('finalizationRegistry', FinalizationRegistry);
 }
 
 function follow(exports: object, path: readonly string[] = []): object | undefined {

@@ -16,6 +16,7 @@ import type { Footprints } from './footprints.ts';
 import { type Call, Frame, type Scope } from './frames.ts';
 import type { Heap } from './heap.ts';
 import { kindOfFunction, type Platform, takesArgumentsApart } from './platform.ts';
+import type { RandomNames } from './randomNames.ts';
 import { StepTrace } from './stepTrace.ts';
 import type { Times } from './times.ts';
 
@@ -37,6 +38,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   readonly #heap: Heap;
   readonly #chance: Chance;
   readonly #times: Times;
+  readonly #names: RandomNames;
   readonly #platform: Platform;
   readonly #scopes = new Map<number, Scope>();
   /** The scopes of the top-level code of all files. */
@@ -49,7 +51,8 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #runningCall: Call | undefined;
   #last: { readonly file: string; readonly line: number } | undefined;
 
-  constructor(footprints: Footprints, heap: Heap, chance: Chance, times: Times, platform: Platform) {
+  constructor(footprints: Footprints, heap: Heap, chance: Chance, times: Times, names: RandomNames, platform: Platform) {
+    this.#names = names;
     this.#footprints = footprints;
     this.#heap = heap;
     this.#chance = chance;
@@ -114,6 +117,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
     const row = { file: within.file, spot, start: within.spots[0]!, frame, value, variable };
     const isRandom = this.#chance.noteValue(row);
     this.#times.noteValue(row);
+    this.#names.noteValue(row);
     if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
     if (spot.role === 'item') this.trace.noteProgress(frame.firstStep);
   }
@@ -170,6 +174,7 @@ export class ValueAccesses implements Omit<ValueListener, 'run'> {
   #noteUnseenReads(): void {
     this.#chance.noteGap();
     this.#times.noteGap();
+    this.#names.noteGap();
   }
 
   #meet(object: object, { role }: ConsumedSpot, frame: Frame): void {

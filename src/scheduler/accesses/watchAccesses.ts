@@ -23,7 +23,7 @@ import type { FileChange } from '../../model/schedule/lockstep.ts';
 import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { intercept } from '../../tracer/base/patch.ts';
-import { whenOpened } from '../../tracer/base/whenOpened.ts';
+import { whenDone, whenOpened } from '../../tracer/base/whenOpened.ts';
 import { type FileLookup, isInside } from '../files/fileLookup.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { LogLimit } from '../limitLog.ts';
@@ -40,6 +40,7 @@ import { Heap } from './heap.ts';
 import { Joins } from './joins.ts';
 import { describePlatform, type Effect } from './platform.ts';
 import { hidePrintedTimes } from './printedTimes.ts';
+import { RandomNames } from './randomNames.ts';
 import { StepTrace } from './stepTrace.ts';
 import { describeTimeBuiltIns } from './timeBuiltIns.ts';
 import { Times } from './times.ts';
@@ -60,6 +61,7 @@ interface AccessParts {
 interface Run extends RunParts {
   readonly chance: Chance;
   readonly times: Times;
+  readonly names: RandomNames;
   readonly fileOverlaps: FileOverlaps;
 }
 
@@ -220,13 +222,15 @@ export class Accesses {
     };
     const chance = new Chance(() => logLimit('chance', this.line), onSleep);
     const times: Times = new Times(heap, this.#platform, this.#timeBuiltIns, (origin) => logLimit('clock', origin), onSleep);
+    const names = new RandomNames(() => logLimit('randomName', this.line));
     return {
+      names,
       footprints,
       heap,
       chance,
       times,
       joins: new Joins(footprints, heap, this.#internals.stateOf),
-      values: new ValueAccesses(footprints, heap, chance, times, this.#platform),
+      values: new ValueAccesses(footprints, heap, chance, times, names, this.#platform),
       fileOverlaps: new FileOverlaps(operations, this.#files, (line) => logLimit('overlappingFiles', line)),
     };
   }
@@ -243,8 +247,15 @@ export class Accesses {
           const result = Reflect.apply(call, self, args);
           if (owner === files && /^open(?:FileHandle)?$/.test(name))
             whenOpened(args[3], result, (descriptor) => this.#files.noteOpened(descriptor, args[0]));
+          if (this.hasCodeRun) this.#noteNames(name, args, result);
           return result;
         });
+  }
+
+  #noteNames(call: string, args: readonly unknown[], result: unknown): void {
+    const { names } = this.#run;
+    if (/^(?:readdir|opendir)/.test(call)) names.noteListing(args[0]);
+    if (/^mk[ds]temp$/.test(call)) whenDone(args[2], result, (created) => names.noteCreated(created));
   }
 
   #noteSharedBuffer(): void {

@@ -8,10 +8,9 @@
 
 import { type ChoiceName, type ChoicePlan, type Footprint, maxChoices } from '../../model/schedule/choices.ts';
 import { canBeChosen, isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
-import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Accesses } from '../accesses/watchAccesses.ts';
 import type { LogLimit } from '../limitLog.ts';
-import { nextStepId, type Operation } from '../operations.ts';
+import { describeCall, nextStepId, type Operation } from '../operations.ts';
 import type { ThreadLog } from '../threadLog.ts';
 import { type Decision, idle, type Order } from './decision.ts';
 import type { LoopParts } from './phases.ts';
@@ -67,7 +66,7 @@ export class ChosenOrder implements Order {
     this.#parts = parts;
     this.#plan = plan;
     this.#loops = new PollingLoops(parts.accesses.run.footprints);
-    this.#deadlines = new TestDeadlines(parts, (line) => parts.logLimit('varyingSleep', line));
+    this.#deadlines = new TestDeadlines(parts, parts.logLimit);
     parts.accesses.run.joins.onContinuation = () => {
       const others = this.#listCandidates().filter(({ operation }) => !operation.site.isBackground);
       this.#beforeContinuation = { operations: parts.operations.count, keys: others.map(({ key }) => key) };
@@ -240,12 +239,6 @@ export class ChosenOrder implements Order {
     if (kind === 'timer') return { kind: 'run', run: () => timers.fire(step) };
     return { kind: 'run', run: kind === 'immediate' ? timers.runImmediates : () => steps.deliver(operation) };
   }
-}
-
-/** Such as `cp (backup.js:12)`. */
-function describeCall({ site }: Operation): string {
-  const location = site.userCode ?? site.call;
-  return location === null ? site.api : `${site.api} (${shortLocation(location)})`;
 }
 
 function candidateOf(operation: Operation, kind: StepKind, keepsRunning: boolean, count = 1): Candidate {

@@ -7,11 +7,14 @@
 //     await sleep(200);               asked time 200, so it may run
 //     await sleep(200);               asked time 400, so it waits, and the deadline expires when nothing else can run
 //
-// The search also runs a callback after others with later asked times. A test that waits for it has not asked for that delay, so the
-// delay is added to each pending deadline.
+// The search also runs a callback after others with later asked times. The *clock time* includes such delays. A callback is too late only
+// if both times say so. If just one does, it is unknown whether the test has waited for the delay, and the report says that.
+//
+// The polls of `t.waitFor` are the exception, because they only fill the time until a delayed callback runs. Its delay is excused for them.
 
 import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
-import { nextStepId, type Operation } from '../operations.ts';
+import type { LogLimit } from '../limitLog.ts';
+import { describeCall, nextStepId, type Operation } from '../operations.ts';
 import type { LoopParts } from './phases.ts';
 
 interface Pending {
@@ -21,8 +24,9 @@ interface Pending {
 }
 
 interface Timing {
-  /** In milliseconds since the start of the program. That of a deadline includes its {@link Timing.excusedMs}. */
-  askedMs: number;
+  /** In milliseconds since the start of the program. */
+  readonly askedMs: number;
+  readonly clockMs: number;
   /** The longest delay of a callback while this deadline was pending. */
   excusedMs: number;
   /** The virtual time of a timer, which `refresh` changes. */
@@ -33,17 +37,16 @@ interface Timing {
 
 export class TestDeadlines {
   readonly #parts: LoopParts;
-  readonly #onVaryingSleep: (line: string) => void;
+  readonly #logLimit: LogLimit;
   #timings = new Map<string, Timing>();
   #deadlines: readonly Timing[] = [];
-  /** The asked and the virtual time at which the last step started. */
-  #step = { askedMs: 0, virtualMs: 0 };
-  #latestAskedMs = 0;
+  /** The times at which the last step started. */
+  #step = { askedMs: 0, clockMs: 0, virtualMs: 0 };
+  #clockMs = 0;
 
-  /** @param onVaryingSleep - gets the line of a sleep before a deadline, whose duration depends on chance or on a clock */
-  constructor(parts: LoopParts, onVaryingSleep: (line: string) => void) {
+  constructor(parts: LoopParts, logLimit: LogLimit) {
     this.#parts = parts;
-    this.#onVaryingSleep = onVaryingSleep;
+    this.#logLimit = logLimit;
   }
 
   /** Call this after each step. Returns the callbacks that may run next. `varyingLine` is that of such a sleep in the step. */
@@ -55,24 +58,32 @@ export class TestDeadlines {
     if (deadlines.length === 0) return pending;
 
     const others = pending.filter((each) => !isDeadline(each));
-    for (const line of others.flatMap((each) => timingOf(each).varyingLine ?? [])) this.#onVaryingSleep(line);
+    for (const line of others.flatMap((each) => timingOf(each).varyingLine ?? [])) this.#logLimit('varyingSleep', line);
     const first = deadlines.reduce((best, each) => (timingOf(each).askedMs < timingOf(best).askedMs ? each : best));
-    const inTime = others.filter((each) => !followsTimers(each.kind) || timingOf(each).askedMs < timingOf(first).askedMs);
+    const inTime = others.filter((each) => this.#deadlines.every((deadline) => this.#judge(each, deadline) !== 'late'));
     return inTime.length > 0 ? inTime : [first];
   }
 
   /** Call this when virtual time has advanced to the step of an admitted callback. */
-  startStep({ name, kind }: Pending): void {
-    const { askedMs } = this.#timings.get(name)!;
-    this.#step = { askedMs, virtualMs: Math.floor(this.#parts.time.nowMs) };
+  startStep(callback: Pending): void {
+    const { askedMs, clockMs } = this.#timings.get(callback.name)!;
+    this.#step = { askedMs, clockMs: Math.max(this.#clockMs, clockMs), virtualMs: Math.floor(this.#parts.time.nowMs) };
     // A file operation is independent of most steps, so its place among them must not count. Its completion does.
-    if (isFileEffect(kind)) return;
-    this.#latestAskedMs = Math.max(this.#latestAskedMs, askedMs);
-    for (const deadline of this.#deadlines) {
-      const furtherMs = Math.max(0, this.#latestAskedMs - askedMs - deadline.excusedMs);
-      deadline.excusedMs += furtherMs;
-      deadline.askedMs += furtherMs;
-    }
+    if (isFileEffect(callback.kind)) return;
+    this.#clockMs = this.#step.clockMs;
+    const isUncertain = !isDeadline(callback) && this.#deadlines.some((deadline) => this.#judge(callback, deadline) === 'uncertain');
+    if (isUncertain) this.#logLimit('uncertainTimeout', describeCall(callback.operation));
+    for (const deadline of this.#deadlines) deadline.excusedMs = Math.max(deadline.excusedMs, this.#clockMs - askedMs);
+  }
+
+  #judge({ name, kind, operation }: Pending, deadline: Timing): 'inTime' | 'uncertain' | 'late' {
+    if (!followsTimers(kind)) return 'inTime';
+    const { askedMs, clockMs } = this.#timings.get(name)!;
+    if (operation.site.api === 'waitFor') return askedMs < deadline.askedMs + deadline.excusedMs ? 'inTime' : 'late';
+    const asksTooMuch = askedMs >= deadline.askedMs;
+    const isDueLater = clockMs >= deadline.clockMs;
+    if (asksTooMuch !== isDueLater) return 'uncertain';
+    return asksTooMuch ? 'late' : 'inTime';
   }
 
   #timingOf({ name, operation, kind }: Pending, varyingLine: string | undefined): Timing {
@@ -82,7 +93,14 @@ export class TestDeadlines {
     if (known !== undefined && known.dueMs === dueMs) return known;
     // A synchronous wait has advanced the virtual time within the step.
     const afterMs = (dueMs ?? Math.floor(time.nowMs)) - this.#step.virtualMs;
-    return { askedMs: this.#step.askedMs + afterMs, excusedMs: 0, dueMs, varyingLine: kind === 'timer' ? varyingLine : undefined };
+    const { askedMs, clockMs } = this.#step;
+    return {
+      askedMs: askedMs + afterMs,
+      clockMs: clockMs + afterMs,
+      excusedMs: 0,
+      dueMs,
+      varyingLine: kind === 'timer' ? varyingLine : undefined,
+    };
   }
 }
 

@@ -12,8 +12,13 @@ const ignore = (): void => {};
  * @param request - undefined for a synchronous call, a symbol if `result` is a promise, and otherwise the object with the callback
  */
 export function whenOpened(request: unknown, result: unknown, listener: (descriptor: number) => void): void {
-  const pass = (opened: unknown): void => {
-    if (opened !== undefined) listener(typeof opened === 'number' ? opened : (opened as { readonly fd: number }).fd);
+  whenDone(request, result, (opened) => listener(typeof opened === 'number' ? opened : (opened as { readonly fd: number }).fd));
+}
+
+/** As {@link whenOpened}, for the result of any function of that binding. */
+export function whenDone(request: unknown, result: unknown, listener: (value: unknown) => void): void {
+  const pass = (value: unknown): void => {
+    if (value !== undefined) listener(value);
   };
   if (request === undefined) pass(result);
   else if (typeof request === 'symbol') apply(then, result, [pass, ignore]);

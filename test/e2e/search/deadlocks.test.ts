@@ -247,3 +247,28 @@ it('has no doubt about a consumer that waits for its next item', async () => {
     (async () => { for (;;) { const job = await jobs.take(); job.release(); } })();`;
   expect(await searchAll(code, '--fail-on=doubt')).toMatchObject({ code: 0, stdout: expect.stringMatching(/^All orders were tried/) });
 });
+
+it('fails the order in which a permit is not released', async () => {
+  const code = `let isLate = false; setTimeout(() => { isLate = true; }, 50);
+    async function use() { await gates[0].acquire(); await stat('.'); if (isLate) return; gates[0].release(); }
+    use(); use();`;
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('never released') });
+});
+
+const feed = `const feed = new (require('node:stream').PassThrough)(); let isOn = false;
+  setTimeout(() => { isOn = true; feed.write('a'); }); setTimeout(() => { if (isOn) feed.end(); }, 50);`;
+
+it.each([
+  ['code follows its loop', "(async () => { for await (const _ of require('node:events').on(process, 'x')); console.log('end'); })();"],
+  ['another order ends its loop', `${feed} (async () => { for await (const part of feed) console.log(part.length); })();`],
+  [
+    'its callback starts it again',
+    'let put; function next() { new Promise((take) => { put = take; }).then(() => next()); } next(); put();',
+  ],
+  ['it calls itself', 'const next = async () => { console.log(await new Promise(() => {})); next(); }; next();'],
+])('neither fails nor clears a waiting consumer if %s', async (_, code) => {
+  expect(await searchAll(code)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^Not all orders.*may be stuck rather than idle/s),
+  });
+});

@@ -16,7 +16,7 @@ async function exploreAll(source: string, ...options: string[]) {
   return { cwd, code, report, doubts: report.doubts.map((doubt) => translateText(doubt)) };
 }
 
-it('each function of fs, the timers, streams, node:test, os, process and v8 is classified', () => {
+it('each function of the modules and classes in the table is classified', () => {
   const table = new URL('../../../src/scheduler/accesses/nodeFunctions.ts', import.meta.url);
   const cwd = makeFolder({
     'list.mjs': `import { writeFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ it('each function of fs, the timers, streams, node:test, os, process and v8 is c
       import { functionOwners, hiddenOwners, listFunctionsExcept } from '${table}';
       test(async (t) => {
         await using filehandle = await open('list.mjs');
-        const instances = { filehandle, t, timeout: setTimeout(() => {}) };
+        const instances = { filehandle, t, timeout: setTimeout(() => {}), weakRef: new WeakRef(t), finalizationRegistry: new FinalizationRegistry(Boolean) };
         const find = (label, { module, path = [] }) =>
           module ? path.reduce((holder, key) => holder[key], process.getBuiltinModule('node:' + module)) : Object.getPrototypeOf(instances[label]);
         const owners = Object.entries({ ...functionOwners, ...hiddenOwners });
@@ -59,6 +59,11 @@ test('a', ${options}, async (t) => { ${body} });`;
 
 it.each([
   ['its sleeps add up to its timeout', inTest('await sleep(200); await sleep(100);'), 'test timed out after 300ms'],
+  [
+    'a sleep overtakes a shorter timer, and then needs another one',
+    inTest('let isReady = false; setTimeout(() => { isReady = true; }); await sleep(160); if (!isReady) await sleep(160);'),
+    'test timed out after 300ms',
+  ],
   ['a random sleep can reach its timeout', inTest('await sleep(Math.random() * 330);'), 'test timed out after 300ms'],
   ['it waits for nothing', inTest('await new Promise(() => {});'), 'test timed out after 300ms'],
   [
@@ -91,6 +96,33 @@ it.each([
     code: 0,
     doubts: [expect.stringMatching(/how long its sleeps can take: app.mjs:3/)],
   });
+});
+
+it('does not claim all orders if a timeout depends on which of two sleeps the test waits for', async () => {
+  const { doubts } = await exploreAll(inTest('sleep(250); await sleep(10); await sleep(100);'));
+  expect(doubts).toEqual([expect.stringMatching(/whether a test reaches its timeout.*app.mjs:3/)]);
+});
+
+const inFolder = (code: string) => `import fs from 'node:fs/promises'; import { join } from 'node:path';
+const folder = await fs.mkdtemp('run-');
+${code}
+await fs.rm(folder, { recursive: true });`;
+
+it.each([
+  ['sorts the name of mkdtemp', "[folder, 'run-m'].sort();", 'temporary folder'],
+  ['lists the folder around that name', "await fs.readdir('.');", 'temporary folder'],
+  ['computes with its process id', 'console.log(process.pid % 3);', 'id of a process'],
+  ['reads when it has started', 'console.log(performance.timeOrigin % 3 > 1);', 'reads a clock'],
+  ['makes a key', "(await import('node:crypto')).createECDH('secp256k1').generateKeys();", 'crypto.createECDH'],
+  ['asks the garbage collector', 'new WeakRef({}).deref();', 'weakRef.deref'],
+])('does not claim all orders if the program %s', async (_, code, doubt) => {
+  const { doubts } = await exploreAll(inFolder(code));
+  expect(doubts).toContainEqual(expect.stringMatching(new RegExp(`${doubt}.*app.mjs:3`)));
+});
+
+it('claims all orders if a temporary name and the process id are only printed, or used as paths', async () => {
+  const code = "await fs.writeFile(join(folder, process.pid + '.log'), ''); console.log(process.pid, folder);";
+  expect(await exploreAll(inFolder(code))).toMatchObject({ code: 0, doubts: [] });
 });
 
 it.each([[['--all']], [[]]])('explore %j stops a first run that spins, and says that nothing was checked', async (mode) => {
