@@ -11,8 +11,6 @@ import { is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 const comparison = /^(?:[<>]=?|[!=]==?)$/;
-/** A name that is neither the start of a text nor a member of another object than `this`. */
-const plainName = /(?<=this\.#?|^|[^\w$.#'"`])[\w$]+|$/g;
 /** By loop or function. Each `await` within it asks again. */
 const verdicts = new WeakMap<Node, boolean>();
 
@@ -94,9 +92,20 @@ export function isInRecursion(path: Path | undefined, { source }: Walk): boolean
   if (!verdicts.has(node)) {
     const own = ownNameOf(around);
     const body = source.slice(node.body!.start, node.end);
-    verdicts.set(node, own !== undefined && body.includes(own) && body.match(plainName)!.includes(own));
+    verdicts.set(node, own !== undefined && body.includes(own) && refersTo(node.body!, own));
   }
   return verdicts.get(node)!;
+}
+
+/** A member of another object than `this` does not count. */
+function refersTo(body: Node, name: string): boolean {
+  const nodes = [body];
+  for (const node of nodes) {
+    if (is(node, 'Identifier') && node.name === name) return true;
+    if (is(node, 'MemberExpression') && !is(node.object, 'ThisExpression')) nodes.push(node.object);
+    else forEachChild(node, (child) => nodes.push(child));
+  }
+  return false;
 }
 
 function ownNameOf({ node, parent }: Path): string | undefined {

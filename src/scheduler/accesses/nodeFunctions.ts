@@ -118,11 +118,7 @@ export const functionOwners: Readonly<Record<string, Owner>> = {
       TextEncoder toUSVString transferableAbortController transferableAbortSignal`,
     unknown: 'debounce throttle',
   },
-  child_process: {
-    module: 'child_process',
-    modelled: 'ChildProcess exec execFile fork spawn',
-    unknown: 'execFileSync execSync spawnSync',
-  },
+  child_process: { module: 'child_process', modelled: 'ChildProcess exec execFile execFileSync execSync fork spawn spawnSync' },
   net: {
     module: 'net',
     modelled: 'connect createConnection createServer Server Socket Stream',

@@ -148,10 +148,13 @@ it.each([
   expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('Deadlock: ') });
 });
 
-it('says first that it has not checked a wait for a lock that a callback releases', async () => {
-  const code = 'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);';
+const releasedByCallback =
+  'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);';
+
+it('says first that it has not checked a silenced wait for a lock that a callback releases', async () => {
+  const code = `// trace-concurrency-ignore resource-exhausted\n${releasedByCallback}`;
   const { stdout, code: exitCode } = await searchAll(code, '--fail-on=doubt');
-  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:19\./);
+  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:20\./);
   expect(stdout).not.toContain('All orders');
   expect(exitCode).toBe(1);
 });
@@ -161,6 +164,7 @@ it.each([
     'another function releases',
     'async function take() { await gates[0].acquire(); } const give = () => gates[0].release(); take(); take();',
   ],
+  ['a callback releases', releasedByCallback],
   ['runs an unknown job', 'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();'],
   [
     'is a closure',

@@ -110,6 +110,7 @@ await fs.rm(folder, { recursive: true });`;
 
 it.each([
   ['sorts the name of mkdtemp', "[folder, 'run-m'].sort();", 'temporary folder'],
+  ['sorts a list with that name', "const all = ['run-m']; all.push(folder); all.sort();", 'temporary folder'],
   ['lists the folder around that name', "await fs.readdir('.');", 'temporary folder'],
   ['computes with its process id', 'console.log(process.pid % 3);', 'id of a process'],
   ['reads when it has started', 'console.log(performance.timeOrigin % 3 > 1);', 'reads a clock'],
