@@ -92,7 +92,7 @@ export class RandomNames {
   #passOn({ spot, frame }: ValueRow, count: number): boolean {
     const { consumer } = spot;
     // No spot need show what happens to an array literal.
-    if (spot.use === 'member' && spot.memberKey === undefined) return false;
+    if (spot.use === 'member' && /^\d/.test(spot.memberKey ?? '0')) return false;
     if (spot.role === 'setField' || spot.use === 'member') this.#keys.add(spot.memberKey ?? spot.key ?? anyKey).add(anyKey);
     if (storingRoles.has(spot.role)) return true;
     if (spot.derivedSpot !== undefined) {

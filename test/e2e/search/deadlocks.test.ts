@@ -178,7 +178,7 @@ it.each([
     swap(...seats); swap(...seats.toReversed());`,
   ],
 ])('fails for a wait that never ends at a lock that %s', async (_, code) => {
-  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringMatching(/never settled|Calls are blocked/) });
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringMatching(/never settled|[Cc]alls are blocked/) });
 });
 
 it.each([
