@@ -148,10 +148,13 @@ it.each([
   expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('Deadlock: ') });
 });
 
-it('says first that it has not checked a wait for a lock that a callback releases', async () => {
-  const code = 'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);';
+const releasedByCallback =
+  'async function take(on) { await gates[0].acquire(); on(() => gates[0].release()); } take(Boolean); take(Boolean);';
+
+it('says first that it has not checked a silenced wait for a lock that a callback releases', async () => {
+  const code = `// trace-concurrency-ignore resource-exhausted\n${releasedByCallback}`;
   const { stdout, code: exitCode } = await searchAll(code, '--fail-on=doubt');
-  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:19\./);
+  expect(stdout).toMatch(/^Not checked for a deadlock: .* app\.cjs:20\./);
   expect(stdout).not.toContain('All orders');
   expect(exitCode).toBe(1);
 });
@@ -161,6 +164,7 @@ it.each([
     'another function releases',
     'async function take() { await gates[0].acquire(); } const give = () => gates[0].release(); take(); take();',
   ],
+  ['a callback releases', releasedByCallback],
   ['runs an unknown job', 'const lock = { withLock: () => new Promise(() => {}) }; (async (job) => { await lock.withLock(job); })();'],
   [
     'is a closure',
@@ -174,7 +178,7 @@ it.each([
     swap(...seats); swap(...seats.toReversed());`,
   ],
 ])('fails for a wait that never ends at a lock that %s', async (_, code) => {
-  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringMatching(/never settled|Calls are blocked/) });
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringMatching(/never settled|[Cc]alls are blocked/) });
 });
 
 it.each([
@@ -246,4 +250,29 @@ it('has no doubt about a consumer that waits for its next item', async () => {
   const code = `const jobs = { take: () => new Promise(() => {}) };
     (async () => { for (;;) { const job = await jobs.take(); job.release(); } })();`;
   expect(await searchAll(code, '--fail-on=doubt')).toMatchObject({ code: 0, stdout: expect.stringMatching(/^All orders were tried/) });
+});
+
+it('fails the order in which a permit is not released', async () => {
+  const code = `let isLate = false; setTimeout(() => { isLate = true; }, 50);
+    async function use() { await gates[0].acquire(); await stat('.'); if (isLate) return; gates[0].release(); }
+    use(); use();`;
+  expect(await searchAll(code)).toMatchObject({ code: 1, stdout: expect.stringContaining('never released') });
+});
+
+const feed = `const feed = new (require('node:stream').PassThrough)(); let isOn = false;
+  setTimeout(() => { isOn = true; feed.write('a'); }); setTimeout(() => { if (isOn) feed.end(); }, 50);`;
+
+it.each([
+  ['code follows its loop', "(async () => { for await (const _ of require('node:events').on(process, 'x')); console.log('end'); })();"],
+  ['another order ends its loop', `${feed} (async () => { for await (const part of feed) console.log(part.length); })();`],
+  [
+    'its callback starts it again',
+    'let put; function next() { new Promise((take) => { put = take; }).then(() => next()); } next(); put();',
+  ],
+  ['it calls itself', 'const next = async () => { console.log(await new Promise(() => {})); next(); }; next();'],
+])('neither fails nor clears a waiting consumer if %s', async (_, code) => {
+  expect(await searchAll(code)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^Not all orders.*may be stuck rather than idle/s),
+  });
 });
