@@ -43,23 +43,34 @@ export function takesNextItem(path: Path | undefined, parent: Node): boolean {
   const loop = closest(path, (each) => isFunction(each) || isLoop(each))?.node;
   if (loop === undefined || !isEndless(loop) || is(parent, 'ExpressionStatement')) return false;
   const { end } = path!.node;
-  const nodes = [loop];
-  for (const node of nodes) {
-    if (is(node, 'BreakStatement', 'ReturnStatement') || (is(node, 'AwaitExpression') && node.end < end)) return false;
-    if (!isFunction(node)) forEachChild(node, (child) => nodes.push(child));
-  }
-  return true;
+  return !hasExit(loop) && !contains(loop, (node) => is(node, 'AwaitExpression') && node.end < end);
 }
 
-/** Whether this `await` or `for await` may wait for the next round of a loop that ends its function. */
-export function mayIdle(path: Path | undefined, walk: Walk): boolean {
+function hasExit(loop: Node): boolean {
+  return contains(loop, (node) => is(node, 'BreakStatement', 'ReturnStatement'));
+}
+
+/** It skips the bodies of inner functions. */
+function contains(loop: Node, isWanted: (node: Node) => boolean): boolean {
+  const nodes = [loop];
+  for (const node of nodes) {
+    if (isWanted(node)) return true;
+    if (!isFunction(node)) forEachChild(node, (child) => nodes.push(child));
+  }
+  return false;
+}
+
+/**
+ * Whether this `await` or `for await` may wait for the next round of a loop that ends its function. A loop with a condition or an exit
+ * may be meant to finish, so a wait in it can be stuck.
+ */
+export function mayIdle(path: Path | undefined): boolean {
   let loop: Path | undefined;
   for (let at = path; at !== undefined && !isFunction(at.node); at = at.parent) {
     if (!isLoop(at.node)) continue;
-    // The body of a `for await` has an item.
-    if (at !== path && is(at.node, 'ForOfStatement')) return false;
-    if (!verdicts.has(at.node)) verdicts.set(at.node, isCounted(at.node, walk));
-    if (verdicts.get(at.node)) return false;
+    // The body of a `for await` has an item, so it counts as conditional too.
+    const hasCondition = at !== path && !isEndless(at.node);
+    if (hasCondition || hasExit(at.node)) return false;
     loop = at;
   }
   return loop !== undefined && endsFunction(loop) && !takesItemBefore(loop.node, path!.node);

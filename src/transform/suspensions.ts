@@ -32,7 +32,7 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const path = walk.tree.pathOf(node);
   if (isInLoop(path)) walk.edits.describe(site, { isInLoop: true });
   if (takesNextItem(path, parent)) walk.edits.describe(site, { takesNextItem: true });
-  if (mayIdle(path, walk)) walk.edits.describe(site, { mayIdle: true });
+  if (mayIdle(path)) walk.edits.describe(site, { mayIdle: true });
   if (isInRecursion(path, walk)) walk.edits.describe(site, { isInRecursion: true });
   const exitBlock = exitBlockOf(path);
   if (exitBlock !== 0) walk.edits.describe(site, { exitBlock });
@@ -120,7 +120,7 @@ export function visitForOf(node: NodeOf<'ForOfStatement'>, parent: Node, scope: 
 function probeLoop(node: NodeOf<'ForOfStatement'>, c: string, scope: Scope, walk: Walk): void {
   const { edits, probes } = walk;
   const site = edits.site('for await', scope.name, node);
-  if (mayIdle(walk.tree.pathOf(node), walk)) edits.describe(site, { mayIdle: true });
+  if (mayIdle(walk.tree.pathOf(node))) edits.describe(site, { mayIdle: true });
   const resume = `${probes.statement('r', c)};`;
   walk.visit(node.left, node, scope);
   edits.insert(node.right.start, probes.openLoop(c, '\0'), site);

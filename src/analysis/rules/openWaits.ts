@@ -35,7 +35,9 @@ function listCalls(trace: Trace): readonly (readonly SourceIndex[])[] {
   const graph = waitGraphOf(trace);
   if (graph.size === 0) return [];
   const isDispensable = findDispensable(graph);
-  const sourceOf = (node: WaitNode): SourceIndex => trace.waits.source[graph.waitOf(node)] ?? 0;
+  // A call that has returned a pending promise waits at no line, so its function stands for it.
+  const functionOf = (node: WaitNode): SourceIndex => (graph.isTask(node) ? trace.tasks.source[graph.taskOf(node)] : 0);
+  const sourceOf = (node: WaitNode): SourceIndex => trace.waits.source[graph.waitOf(node)] || functionOf(node);
   const open = [...outermostTasks(graph)].filter((node) => trace.threads[graph.threadOf(node)].isFinished && !isDispensable(node));
   return open.map((node) => [node, ...reachable([node], (each) => graph.needs.of(each), new NodeSet(graph))].map(sourceOf));
 }

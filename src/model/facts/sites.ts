@@ -139,7 +139,7 @@ const types = {
   forwarding: 'number',
   /** An `await` has this if it gets the next item of a loop that nothing ends, as in `for (;;) handle(await queue.take())`. */
   takesNextItem: 'flag',
-  /** A wait has this if its loop may be out of work there: no code follows the loop, and no earlier wait has given the round an item. */
+  /** A wait has this if its loop may be out of work there: the loop has no end, no code follows it, and no earlier wait has given the round an item. */
   mayIdle: 'flag',
   /** An `await` or a `then` has this if its function mentions its own name, and so may start itself again. */
   isInRecursion: 'flag',

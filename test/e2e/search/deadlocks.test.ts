@@ -270,6 +270,12 @@ it.each([
     'let put; function next() { new Promise((take) => { put = take; }).then(() => next()); } next(); put();',
   ],
   ['it calls itself', 'const next = async () => { console.log(await new Promise(() => {})); next(); }; next();'],
+  ['it has returned a pending promise', 'async function send() { return new Promise(() => {}); } send();'],
+  [
+    'its loop has an exit',
+    `let left = 2; const send = () => new Promise((done) => --left && done());
+      (async () => { while (true) { await send(); if (left === 0) return; } })();`,
+  ],
 ])('neither fails nor clears a waiting consumer if %s', async (_, code) => {
   expect(await searchAll(code)).toMatchObject({
     code: 0,
