@@ -19,6 +19,11 @@ interface CountedOperation extends Readonly<Record<RunName, Counts | null>> {
   readonly isPartial: boolean;
 }
 
+interface CallingOperation extends CountedOperation {
+  /** Its outgoing calls and commands. */
+  readonly calls: Readonly<Record<RunName, Counts>>;
+}
+
 export interface ChangeOfFailures {
   readonly worseRun: RunName;
   readonly message: TranslatableText;
@@ -30,12 +35,32 @@ const noCounts: Counts = { count: 0, failed: 0 };
 export function findChangeOfFailures(operations: readonly CountedOperation[]): ChangeOfFailures | null {
   const { sampled = [], complete = [] } = Object.groupBy(operations, ({ isPartial }) => (isPartial ? 'sampled' : 'complete'));
   const named = complete.filter(({ name }) => name !== '');
-  const changed = [...named, ...sumOfSampled(sampled)].filter(hasOtherFailures);
+  return findLargestChange([...named, ...sumOfSampled(sampled)], subjectOf);
+}
+
+/** As {@link findChangeOfFailures}, for the outgoing calls and commands of the operations that both runs have. */
+export function findChangeOfFailedCalls(operations: readonly CallingOperation[]): ChangeOfFailures | null {
+  const changed = operations.flatMap(({ name, paths, isPartial, A, B, calls }): CountedOperation[] => {
+    if (isPartial || A === null || B === null) return [];
+    const ofCalls = { A: calls.A.count === 0 ? null : calls.A, B: calls.B.count === 0 ? null : calls.B };
+    // A share also grows if an edit only saves calls that succeed, so the failures for each activity must grow too.
+    const growthForEach = calls.B.failed / B.count - calls.A.failed / A.count;
+    return growthForEach * growthOfFailures(ofCalls) > 0 ? [{ name, paths, isPartial, ...ofCalls }] : [];
+  });
+  return findLargestChange(changed, subjectOfCalls);
+}
+
+function findLargestChange(
+  operations: readonly CountedOperation[],
+  nameOf: (operation: CountedOperation) => TextValue,
+): ChangeOfFailures | null {
+  const changed = operations.filter(hasOtherFailures);
   const byGrowth = changed.toSorted((one, other) => growthOfFailures(other) - growthOfFailures(one));
   if (byGrowth.length === 0) return null;
 
-  if (growthOfFailures(byGrowth[0]) > 0) return describeChange(byGrowth[0], 'B', 'A');
-  return describeChange(byGrowth.at(-1)!, 'A', 'B');
+  if (growthOfFailures(byGrowth[0]) > 0) return describeChange(nameOf(byGrowth[0]), byGrowth[0], 'B', 'A');
+  const improved = byGrowth.at(-1)!;
+  return describeChange(nameOf(improved), improved, 'A', 'B');
 }
 
 /** Shares that differ by less than one failure differ only because the runs have other counts. */
@@ -66,8 +91,12 @@ function subjectOf({ name, paths, isPartial }: CountedOperation): TextValue {
   return paths.length === 0 ? name : nameWithPaths(name, paths);
 }
 
-function describeChange(operation: CountedOperation, worseRun: RunName, betterRun: RunName): ChangeOfFailures {
-  const subject = subjectOf(operation);
+function subjectOfCalls(operation: CountedOperation): TextValue {
+  if (operation.name === '') return translatableText('An outgoing call or command');
+  return translatableText('An outgoing call or command of {0}', subjectOf(operation));
+}
+
+function describeChange(subject: TextValue, operation: CountedOperation, worseRun: RunName, betterRun: RunName): ChangeOfFailures {
   const worse = operation[worseRun]!;
   const better = operation[betterRun] ?? noCounts;
   const values = [subject, worseRun, { count: worse.failed }, { count: worse.count }, betterRun] as const;

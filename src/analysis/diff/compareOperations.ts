@@ -5,6 +5,7 @@ import { totalTime } from '../../model/trace/offCpu.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isBeyondSpread, isNotable, judgeTime, percentileOf, sortedTimes, type TimeVerdict } from './changeOfTime.ts';
 import { growthOfFailures, hasOtherFailures } from './compareFailures.ts';
+import { countCallsWithoutOwner, noCalls, type OutcomeCounts } from './countCalls.ts';
 import type { RunName } from './difference.ts';
 import { type ChangedPart, findChangedPart, joinParts } from './matchParts.ts';
 import { type Operation, type OperationKind, operationsOf } from './operations.ts';
@@ -36,6 +37,8 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
   /** For a route: the other names of the requests that count for it in either run. */
   readonly paths: readonly string[];
   readonly verdict: OperationVerdict;
+  /** Its outgoing calls and commands. */
+  readonly calls: Readonly<Record<RunName, OutcomeCounts>>;
   /** Whether a run has recorded only a sample of its kind. */
   readonly isPartial: boolean;
   /** How many times each run has. */
@@ -51,7 +54,7 @@ export interface ComparedOperation extends Readonly<Record<RunName, OperationFig
 }
 
 type Pair = Readonly<Partial<Record<RunName, Operation>>>;
-type Outcomes = Pick<Operation, 'count' | 'failed' | 'refused' | 'samples' | 'openSamples'>;
+type Outcomes = Pick<Operation, 'count' | 'failed' | 'refused' | 'samples' | 'openSamples' | 'calls'>;
 type OutcomesOfRuns = Readonly<Partial<Record<RunName, Outcomes>>>;
 type Runs = Readonly<Record<RunName, Run>>;
 type Judged = Omit<ComparedOperation, 'part'> & { readonly pair: Pair };
@@ -65,7 +68,7 @@ const maxExplained = 20;
 /** More failures first, then the changes beyond the spread, then the other changes, and then the rest. Within each group, the largest change of the median first. */
 export function compareOperations(runs: Runs): readonly ComparedOperation[] {
   const pairs = pairOperations(runs);
-  const requests = { A: sumOfRequests(pairs, 'A'), B: sumOfRequests(pairs, 'B') };
+  const requests = { A: sumOfRequests(pairs, runs.A), B: sumOfRequests(pairs, runs.B) };
   const judged = withoutRepeatedChanges(withoutSteadyParts(pairs.map((pair) => judge(pair, pairs, requests))));
   judged.sort((one, other) => groupOf(one) - groupOf(other) || Math.abs(growthOf(other)) - Math.abs(growthOf(one)));
   return judged.map(({ pair, ...operation }, at) => {
@@ -93,14 +96,16 @@ function withoutSmallParts(operations: readonly Operation[]): readonly Operation
   return [...others, ...largest.filter(({ samples }) => samples[0].ns >= runNs * minPartShare)];
 }
 
-function sumOfRequests(pairs: readonly Pair[], run: RunName): Outcomes {
-  const routes = pairs.flatMap((pair) => pair[run] ?? []).filter(({ kind }) => kind === 'request');
+function sumOfRequests(pairs: readonly Pair[], { name, trace }: Run): Outcomes {
+  const routes = pairs.flatMap((pair) => pair[name] ?? []).filter(({ kind }) => kind === 'request');
   return {
     count: sumOf(routes, ({ count }) => count),
     failed: sumOf(routes, ({ failed }) => failed),
     refused: sumOf(routes, ({ refused }) => refused),
     samples: routes.flatMap(({ samples }) => samples),
     openSamples: routes.flatMap(({ openSamples }) => openSamples),
+    // A call whose owner is unknown can belong to any route.
+    calls: countCallsWithoutOwner(trace),
   };
 }
 
@@ -119,7 +124,8 @@ function judge(pair: Pair, all: readonly Pair[], requests: OutcomesOfRuns): Judg
   const isPartial = pair.A?.isPartial === true || pair.B?.isPartial === true;
   const hasChanged = verdict !== 'unlike' && (hasOtherTime || hasOtherCommands);
   const paths = [...new Set([...(pair.B?.paths ?? []), ...(pair.A?.paths ?? [])])];
-  return { pair, kind, name, paths, A, B, verdict, isPartial, sampleCounts, noiseGrowthNs, hasOtherTime, hasChanged };
+  const calls = { A: pair.A?.calls ?? noCalls, B: pair.B?.calls ?? noCalls };
+  return { pair, kind, name, paths, A, B, verdict, calls, isPartial, sampleCounts, noiseGrowthNs, hasOtherTime, hasChanged };
 }
 
 function meanNoiseOf({ samples }: Operation): Nanoseconds {
@@ -166,10 +172,14 @@ function medianOf({ samples }: Operation): Nanoseconds {
 function hasDoneLess(pair: OutcomesOfRuns, run: RunName): boolean {
   const own = pair[run];
   const other = pair[run === 'A' ? 'B' : 'A'];
-  const shareOf = (operation: Outcomes | undefined, countOf: (each: Outcomes) => number): number =>
-    operation === undefined || operation.count === 0 ? 0 : countOf(operation) / operation.count;
-  const hasMore = (countOf: (each: Outcomes) => number): boolean => shareOf(own, countOf) > shareOf(other, countOf);
-  return hasMore(({ failed }) => failed) || hasMore(({ refused }) => refused) || hasMore(countOverdue);
+  const overdueShareOf = (operation: Outcomes | undefined): number =>
+    operation === undefined || operation.count === 0 ? 0 : countOverdue(operation) / operation.count;
+  return overdueShareOf(own) > overdueShareOf(other) || hasMoreErrors(own, other) || hasMoreErrors(own?.calls, other?.calls);
+}
+
+function hasMoreErrors(own: OutcomeCounts = noCalls, other: OutcomeCounts = noCalls): boolean {
+  const shareOf = (counts: OutcomeCounts, end: 'failed' | 'refused'): number => counts[end] / Math.max(1, counts.count);
+  return shareOf(own, 'failed') > shareOf(other, 'failed') || shareOf(own, 'refused') > shareOf(other, 'refused');
 }
 
 /** Counts the open activities that have already taken longer than each success. A running server always has some others. */

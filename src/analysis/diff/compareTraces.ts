@@ -3,20 +3,21 @@
 import { isSimulated } from '../../model/stored/machine.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { hasImported } from '../../model/trace/runs.ts';
-import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { baseName, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { traceHas } from '../coverage.ts';
 import type { Finding } from '../findings/finding.ts';
 import { compareRank, findingsWithoutInputs } from '../rules/collectFindings.ts';
 import { type ChangedTest, findChangedTests, isDuring, nearestIn, timeOfTest } from './changedTests.ts';
 import { collectSteps, hasMessageNames, maxSteps } from './collectSteps.ts';
 import { type CommandSwap, differenceOf, findCommandSwaps } from './compareCommands.ts';
-import { compareCounts } from './compareCounts.ts';
-import { type ChangeOfFailures, findChangeOfFailures } from './compareFailures.ts';
+import { compareCounts, hasUnmatchedNamesakes } from './compareCounts.ts';
+import { type ChangeOfFailures, findChangeOfFailedCalls, findChangeOfFailures } from './compareFailures.ts';
 import { type ComparedOperation, compareOperations } from './compareOperations.ts';
 import { compareOrder } from './compareOrder.ts';
 import { compareOutcomes, compareRaces } from './compareOutcomes.ts';
 import { compareOutputs } from './compareOutputs.ts';
 import type { Difference } from './difference.ts';
+import { isUnchanged, sharedPathOf } from './editedFiles.ts';
 import { Identities } from './identities.ts';
 import { matchSources } from './matchSources.ts';
 import type { ComparedTrace, Divergence, Run, RunStep } from './step.ts';
@@ -85,15 +86,16 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
     list.slice(0, maxListed).map(({ kind, message, count, places }) => ({ kind, message, count, places })),
   );
   const hasOtherError = findings.some(({ finding }) => finding.severity === 'error');
-  const outcome = describeOutcome(result, findChangeOfFailures(operations), tests);
+  const outcome = describeOutcome(result, findOtherFailures(operations, missing.length === 0), tests);
   const hasDiverged = outcome !== null || divergences.length + swaps.length > 0 || hasOtherError;
   const isOrderChosen = hasDiverged && [first, second].some((run) => run.isOfSearch || isSimulated(run.trace.header));
   const hasOtherEnd = divergences.some(({ kind }) => kind === 'outcome' || kind === 'race');
   const hasOtherOutcome = outcome !== null || hasOtherError || hasOtherEnd || isOrderChosen;
   const otherOutput = outputs.length > 0 ? 'output' : null;
   const otherResult = hasOtherOutcome ? 'outcome' : otherOutput;
+  const isAllMatched = missing.length === 0 && !hasDiverged && !hasUnmatchedNamesakes(a, b);
   return {
-    headline: outcome ?? describeBehavior(otherResult, hasDiverged, missing.length === 0),
+    headline: outcome ?? describeBehavior(otherResult, hasDiverged, isAllMatched),
     otherResult,
     hasOtherFailures: outcome !== null,
     hasDiverged,
@@ -133,6 +135,14 @@ function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): Transla
   return translatableText('A ended with {0}, and B with {1}.', describe(endOfA), describe(endOfB));
 }
 
+/** More failures in B come first. Those of an operation say more than those of its calls, which only complete runs can count. */
+function findOtherFailures(operations: readonly ComparedOperation[], isComplete: boolean): ChangeOfFailures | null {
+  const own = findChangeOfFailures(operations);
+  if (own?.worseRun === 'B' || !isComplete) return own;
+  const ofCalls = findChangeOfFailedCalls(operations);
+  return ofCalls?.worseRun === 'B' ? ofCalls : (own ?? ofCalls);
+}
+
 /** More failures in B come first, also if its exit code is better. A test that fails only in B says the most. */
 function describeOutcome(
   result: TranslatableText | null,
@@ -167,6 +177,8 @@ function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
 interface FindingOfRun {
   readonly run: Run['name'];
   readonly finding: Finding;
+  /** Set if both runs have such findings in an edited file: at how many places. Which of these is the additional one is unknown. */
+  readonly placeCounts?: Readonly<Record<Run['name'], number>>;
 }
 
 /** Reports the findings that only one of two runs has. The most important first. */
@@ -176,28 +188,51 @@ function compareFindings(
   found: Readonly<Record<Run['name'], readonly Finding[]>>,
   identities: Identities,
 ): readonly FindingOfRun[] {
-  const [inA, inB] = [a, b].map((run) => findingsByKey(run, found[run.name], identities));
+  const inA = findingsByKey(a, b, found.A, identities);
+  const inB = findingsByKey(b, a, found.B, identities);
+  const countPlaces = (alike: readonly Finding[] = []): number => new Set(alike.map(({ location }) => textOf(location))).size;
   const onlyIn = (run: Run, own: typeof inA, other: typeof inA): readonly FindingOfRun[] =>
-    [...own].flatMap(([key, alike]) => (other.has(key) ? [] : alike.map((finding) => ({ run: run.name, finding }))));
+    [...own].flatMap(([key, alike]) => {
+      if (!other.has(key)) return alike.map((finding) => ({ run: run.name, finding }));
+      if (!key.startsWith(editedPrefix) || countPlaces(alike) <= countPlaces(other.get(key))) return [];
+      const placeCounts = { A: countPlaces(inA.get(key)), B: countPlaces(inB.get(key)) };
+      return [{ run: run.name, finding: alike.toSorted(compareRank)[0], placeCounts }];
+    });
   return [...onlyIn(b, inB, inA), ...onlyIn(a, inA, inB)].sort((one, other) => compareRank(one.finding, other.finding));
 }
 
-/** The id of a finding is no key here, because it changes when its line moves. */
+const editedPrefix = 'edited ';
+
+function textOf(location: SourceLocation | null): string {
+  return `${location?.file}:${location?.line}:${location?.column}`;
+}
+
+/** The id of a finding is no key here, because it changes when its line moves. In an edited file, its site is none either. */
 function findingsByKey(
   { trace, sites }: Run,
+  other: Run,
   findings: readonly Finding[],
   identities: Identities,
 ): ReadonlyMap<string, readonly Finding[]> {
-  const textOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}:${location?.column}`;
   const siteAt = new Map<string, number | undefined>(findings.map(({ location }) => [textOf(location), undefined]));
   for (let source = 0; source < sites.length && findings.length > 0; source++) {
     const text = textOf(sourceLocation(trace, source));
     if (siteAt.has(text)) siteAt.set(text, sites[source]);
   }
-  return Map.groupBy(findings, ({ rule, location, name }) => `${rule} ${siteAt.get(textOf(location))} ${identities.stableText(name)}`);
+  return Map.groupBy(findings, ({ rule, location, name }) => {
+    const site = siteAt.get(textOf(location));
+    const subject = `${rule} ${identities.stableText(name)}`;
+    if (location === null || site === undefined || isUnchanged(trace, other.trace, location.file)) return `at ${site} ${subject}`;
+    return `${editedPrefix}${sharedPathOf(trace, other.trace, location.file)} ${subject}`;
+  });
 }
 
-function describeFinding({ run, finding: { message, count, location, evidence } }: FindingOfRun): Difference {
+function describeFinding({ run, finding: { rule, message, count, location, evidence }, placeCounts }: FindingOfRun): Difference {
+  if (placeCounts !== undefined) {
+    const values = [rule, baseName(location!.file), { count: placeCounts.A }, { count: placeCounts.B }] as const;
+    const text = translatableText('The runs differ in how many places of {1} have the finding {0}: {2} in A, {3} in B.', ...values);
+    return { kind: 'finding', message: text, count: 1, places: [{ run, message: text, location: null, evidence: evidence[0] }] };
+  }
   return {
     kind: 'finding',
     message: translatableText('Only in {0}: {1}', run, message),

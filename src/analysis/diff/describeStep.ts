@@ -7,7 +7,7 @@ import { functionName } from '../findings/rule.ts';
 import type { Place } from './difference.ts';
 import type { RunStep, StepKind } from './step.ts';
 
-type Clause = (name: TextValue, line: string) => TranslatableText;
+type Clause = (name: TextValue, line: TextValue) => TranslatableText;
 
 const callbackRan: Clause = (name, line) => translatableText('the {0} callback at {1} ran', name, line);
 const clauses: Readonly<Record<StepKind, Clause>> = {
@@ -23,9 +23,9 @@ const clauses: Readonly<Record<StepKind, Clause>> = {
 };
 
 /** `save resumed at store.ts:12` */
-export function describeRunStep(step: RunStep, name: TextValue = nameOfRunStep(step)): TranslatableText {
+export function describeRunStep(step: RunStep, name: TextValue = nameOfRunStep(step), line: TextValue = lineOf(step)): TranslatableText {
   if (step.messageName !== undefined) return translatableText('the message {0} from {1} arrived', step.messageName, name);
-  return clauses[step.kind](name, lineOf(step));
+  return clauses[step.kind](name, line);
 }
 
 export function nameOfRunStep({ kind, name }: RunStep): TextValue {

@@ -1,14 +1,11 @@
 // Matches the parts of time of two runs, also if an edit has moved their lines.
 
-import { loadedKeysOf } from '../../model/trace/fileKeys.ts';
 import { totalTime } from '../../model/trace/offCpu.ts';
-import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
 import type { TimePart } from '../workload/timeParts.ts';
 import type { RunName } from './difference.ts';
-import { withoutIds } from './identities.ts';
+import { fileKeysOf, isUnchanged, sharedPathOf } from './editedFiles.ts';
 import type { Run } from './step.ts';
 
 export interface ChangedPart extends Readonly<Record<RunName, Nanoseconds>> {
@@ -34,45 +31,28 @@ export function isOverhead({ kind }: TimePart): boolean {
  * Otherwise, nothing tells which wait has become which, so all parts of one kind in one function share a key.
  */
 export function matchParts(runs: Readonly<Record<RunName, Run>>, parts: PartsOfRuns): Record<RunName, Map<string, TimePart[]>> {
-  const versions = { A: new Set(fileKeysOf(runs.A.trace).values()), B: new Set(fileKeysOf(runs.B.trace).values()) };
-  const versionOf = (run: RunName, { location }: TimePart): string | null =>
-    (location && fileKeysOf(runs[run].trace).get(location.file)) || null;
-  const hasSameLine = (run: RunName, part: TimePart): boolean => {
-    const version = versionOf(run, part);
-    return version !== null && versions.A.has(version) && versions.B.has(version) && !isNamedCode(part);
-  };
-  const commonFiles = new Set([...filesOf(runs.A.trace)].filter((file) => filesOf(runs.B.trace).has(file)));
-  const functionOf = (run: RunName, part: TimePart): string => keyOfFunction(runs[run].trace, part, commonFiles);
+  const otherOf = (run: RunName): Trace => runs[run === 'A' ? 'B' : 'A'].trace;
+  const hasSameLine = (run: RunName, part: TimePart): boolean =>
+    part.location !== null && isUnchanged(runs[run].trace, otherOf(run), part.location.file) && !isNamedCode(part);
+  const functionOf = (run: RunName, part: TimePart): string => keyOfFunction(runs[run].trace, otherOf(run), part);
   const summedIn = (run: RunName): string[] => parts[run].filter((part) => !hasSameLine(run, part)).map((part) => functionOf(run, part));
   const summed = new Set([...summedIn('A'), ...summedIn('B')]);
 
   const keyOf = (run: RunName, part: TimePart): string => {
     const key = functionOf(run, part);
-    return summed.has(key) ? key : `${key} ${versionOf(run, part)} ${part.location!.line}`;
+    return summed.has(key) ? key : `${key} ${fileKeysOf(runs[run].trace).get(part.location!.file)} ${part.location!.line}`;
   };
   return { A: Map.groupBy(parts.A, (part) => keyOf('A', part)), B: Map.groupBy(parts.B, (part) => keyOf('B', part)) };
 }
-
-const fileKeysOf = oncePerTrace(loadedKeysOf);
 
 function isNamedCode({ kind, name }: TimePart): boolean {
   return kindsOfCode.has(kind) && name !== '';
 }
 
-const filesOf = oncePerTrace(
-  (trace) => new Set(Array.from(new Set(trace.sources.file), (file) => pathInProject(trace, trace.strings[file]))),
-);
-
-function pathInProject({ header }: Trace, file: string): string {
-  return file.replace(header.cwd, '').replaceAll('\\', '/');
-}
-
-/** A file that only one run has may have been moved, or may have a temporary name. */
-function keyOfFunction(trace: Trace, part: TimePart, commonFiles: ReadonlySet<string>): string {
+function keyOfFunction(trace: Trace, other: Trace, part: TimePart): string {
   const { name, detail, location } = part;
   if (location === null) return `${sharedKindOf(part)} ${name} ${withoutPid(detail)}`;
-  const path = pathInProject(trace, location.file);
-  return `${sharedKindOf(part)} ${name} ${commonFiles.has(path) ? path : withoutIds(baseName(path))}`;
+  return `${sharedKindOf(part)} ${name} ${sharedPathOf(trace, other, location.file)}`;
 }
 
 function sharedKindOf({ kind }: TimePart): TimePart['kind'] {

@@ -27,6 +27,7 @@ import { lengthOfSpan } from '../workload/requestTime.ts';
 import { RunTime, timeOfRun } from '../workload/runTime.ts';
 import type { TimePart } from '../workload/timeParts.ts';
 import type { TimeSample } from './changeOfTime.ts';
+import { countCallsOf, countCallsUntil, minClientError, noCalls, type OutcomeCounts } from './countCalls.ts';
 import type { RunName } from './difference.ts';
 import { isOverhead, matchParts } from './matchParts.ts';
 import { type NamedRequest, routesByPath } from './requestRoutes.ts';
@@ -57,14 +58,14 @@ export interface Operation {
   readonly failed: number;
   /** How many were refused as a mistake of their client, such as with a status of 400 to 499. They are no successes. */
   readonly refused: number;
+  /** The outgoing calls and commands of all of them. */
+  readonly calls: OutcomeCounts;
   /** The parts of one typical sample. */
   readonly parts: () => readonly TimePart[];
 }
 
 /** The parts of more activities would take longer to sum up, and be no more typical. */
 const maxTypical = 200;
-
-const minClientError = 400;
 
 export function operationsOf(runs: Readonly<Record<RunName, Run>>): Readonly<Record<RunName, readonly Operation[]>> {
   const ofScript = { A: partsOfScript(runs.A.trace), B: partsOfScript(runs.B.trace) };
@@ -147,6 +148,7 @@ function operationOfActivities(trace: Trace, key: string, name: string, spans: r
     commands: detailed.map((span) => countCommands(trace, span)),
     failed: failed.length,
     refused: refused.length,
+    calls: countCallsOf(trace, spans),
     parts: () => typicalParts(trace, succeeded),
   };
 }
@@ -203,7 +205,8 @@ function startupUntilReady(trace: Trace, activities: readonly SpanIndex[]): Oper
   const time = new RunTime(trace, criticalPath(trace, { kind: 'time', ...ready }));
   for (let position = 0; position < time.path.length; position++) time.label(position);
   const startup = operationOfParts('startup', 'startup', time.parts);
-  return { ...startup, samples: [{ ...startup.samples[0], ns: ready.atNs }], commands: commandsUntil(trace, ready.atNs) };
+  const samples = [{ ...startup.samples[0], ns: ready.atNs }];
+  return { ...startup, samples, commands: commandsUntil(trace, ready.atNs), calls: countCallsUntil(trace, ready.atNs) };
 }
 
 function startupAmong(parts: readonly TimePart[]): Operation | null {
@@ -211,7 +214,7 @@ function startupAmong(parts: readonly TimePart[]): Operation | null {
 }
 
 function operationOfScript(trace: Trace, parts: readonly TimePart[]): Operation {
-  const whole = operationOfParts('run', 'run', parts);
+  const whole = { ...operationOfParts('run', 'run', parts), calls: countCallsUntil(trace, Number.POSITIVE_INFINITY) };
   if (trace.header.ended?.code !== 0) return { ...whole, samples: [], failed: 1 };
   return { ...whole, commands: commandsUntil(trace, Number.POSITIVE_INFINITY) };
 }
@@ -230,6 +233,7 @@ function operationOfParts(kind: OperationKind, key: string, parts: readonly Time
     openSamples: [],
     isPartial: false,
     commands: [],
+    calls: noCalls,
     parts: () => parts,
   };
 }

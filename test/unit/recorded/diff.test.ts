@@ -51,7 +51,7 @@ it('diff ignores folders, process ids, ports, timestamps and moved lines, but no
     outputs: [{ folded: true, lines: { A: expect.stringMatching(/^\d+$/), B: expect.stringMatching(/^\d+$/) } }],
   });
   expect(createDiffReport(first, changed).differences.slice(0, 2)).toMatchObject([
-    { message: 'Only in B: top-level code resumed at app.mjs:9.' },
+    { message: 'The runs differ in how often top-level code resumed at some line of app.mjs: 2 in A, 3 in B.' },
     { message: expect.stringMatching(/^In A, GET .\d+ got status 200. In B, GET .\d+ got status 503 instead.$/) },
   ]);
 });
@@ -98,4 +98,31 @@ it('diff exits with code 2 unless it gets two traces', async () => {
     code: 2,
     stderr: expect.stringContaining('expected two traces'),
   });
+});
+
+it('diff leads with the failed calls of a script that catches their errors, and claims no gain', async () => {
+  const sender = (goodCount: number): string => `import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { setTimeout } from 'node:timers/promises';
+let count = 0;
+const answer = () => 'HTTP/1.1 ' + (count++ < ${goodCount} ? 200 : 503) + ' X\\r\\nconnection: close\\r\\ncontent-length: 0\\r\\n\\r\\n';
+const server = createServer((socket) => socket.once('data', () => socket.end(answer())));
+await once(server.listen(0, '127.0.0.1'), 'listening');
+for (let row = 0; row < 4; row++) if ((await fetch('http://127.0.0.1:' + server.address().port)).ok) await setTimeout(400);
+server.close();`;
+  const [good, bad] = await recordAll(sender(4), sender(1));
+  const { report, comparison } = createDiff(good, bad);
+  expect(report.headline).toBe('An outgoing call or command failed in B (3 of 4), but not in A.');
+  expect(comparison.operations.find(({ kind, name }) => kind === 'part' && name.includes('timer'))?.verdict).toBe('unlike');
+});
+
+it('diff counts the functions of one name in an edited file together, and names none of their lines', async () => {
+  const script = (...delays: readonly number[]): string => `import { setTimeout } from 'node:timers/promises';
+const stages = [];
+${delays.map((ms) => `stages.push(async () => { await setTimeout(${ms}); });`).join('\n')}
+for (const stage of stages) await stage();`;
+  const [before, after] = await recordAll(script(1500, 10), script(1, 1500, 10));
+  const messages = createDiffReport(before, after).differences.map(({ message }) => message);
+  expect(messages).toContain('The runs differ in how often stages.push(async …) at some line of app.mjs was called: 2 in A, 3 in B.');
+  expect(messages.filter((message) => /^Only in .*stages\.push/.test(message))).toEqual([]);
 });

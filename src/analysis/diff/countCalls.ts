@@ -1,0 +1,57 @@
+// Counts how the outgoing calls and the commands of an operation have ended. A program that catches their errors still succeeds.
+
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { outgoingCallsOf } from '../activities/callStarts.ts';
+import { hasFailed } from '../activities/taskActivities.ts';
+import { commandOfSpan, commandsOf } from '../attribution/commandFacts.ts';
+import { startsByOperation } from '../attribution/operationWork.ts';
+import { ownerOfStart } from '../attribution/remoteWork.ts';
+import { startsOf } from '../attribution/startedSpans.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+export interface OutcomeCounts {
+  readonly count: number;
+  readonly failed: number;
+  readonly refused: number;
+}
+
+export const minClientError = 400;
+
+export const noCalls: OutcomeCounts = { count: 0, failed: 0, refused: 0 };
+
+/** How many connections a pool opens is a matter of chance, so only those that have failed count. */
+const callsOf = oncePerTrace((trace): ReadonlySet<SpanIndex> => {
+  const followed = commandsOf(trace).filter(({ isFollowed }) => isFollowed);
+  const commands = followed.filter(({ role, span }) => role !== 'connect' || hasFailed(trace, span));
+  return new Set([...outgoingCallsOf(trace).flat(), ...commands.map(({ span }) => span)]);
+});
+
+const callsByOwner = oncePerTrace((trace) =>
+  Map.groupBy(callsOf(trace), (span) => ownerOfStart(trace, startsOf(trace).get(span)!)?.span ?? -1),
+);
+
+export function countCallsOf(trace: Trace, activities: readonly SpanIndex[]): OutcomeCounts {
+  const callsOfActivity = (activity: SpanIndex): readonly SpanIndex[] => {
+    const starts = startsByOperation(trace).get(activity);
+    if (starts === undefined) return callsByOwner(trace).get(activity) ?? [];
+    return starts.map(({ span }) => span).filter((span) => callsOf(trace).has(span));
+  };
+  return countOutcomes(trace, activities.flatMap(callsOfActivity));
+}
+
+export function countCallsWithoutOwner(trace: Trace): OutcomeCounts {
+  return countOutcomes(trace, callsByOwner(trace).get(-1) ?? []);
+}
+
+export function countCallsUntil(trace: Trace, untilNs: Nanoseconds): OutcomeCounts {
+  const started = [...callsOf(trace)].filter((span) => trace.spans.startNs.at(span) <= untilNs);
+  return countOutcomes(trace, started);
+}
+
+function countOutcomes(trace: Trace, calls: readonly SpanIndex[]): OutcomeCounts {
+  const { failed = [], others = [] } = Object.groupBy(calls, (span) => (hasFailed(trace, span) ? 'failed' : 'others'));
+  const refused = others.filter((span) => !commandOfSpan(trace).has(span) && trace.spans.status[span] >= minClientError);
+  return { count: calls.length, failed: failed.length, refused: refused.length };
+}
