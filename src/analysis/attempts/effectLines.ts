@@ -9,11 +9,14 @@ import type { SourceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexe
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource, isUserTask } from '../../model/userCode.ts';
+import { callStartedAt } from '../activities/callStarts.ts';
 import { findAncestor } from '../ancestors.ts';
 import { commandOfSpan } from '../attribution/commandFacts.ts';
 import { allCallsOf } from '../attribution/mergedCalls.ts';
+import { ownerAt } from '../attribution/owners.ts';
 import { startsOf } from '../attribution/startedSpans.ts';
 import { callersOf } from '../databases/races/callers.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { findAwaitedCommand } from './pipelines.ts';
 
@@ -23,7 +26,7 @@ export type Lines = readonly SourceIndex[];
 export function linesOfSpan(trace: Trace, span: SpanIndex): Lines {
   const atNs = trace.spans.startNs.at(span);
   const command = commandOfSpan(trace).get(span);
-  if (command === undefined) return distinct(trace, linesAbove(trace, trace.spans.task[span], atNs));
+  if (command === undefined) return linesOfCall(trace, span, atNs);
   const [call] = allCallsOf(trace, findAwaitedCommand(trace, command));
   if (call === undefined) return distinct(trace, [command.source]);
   const callers = callersOf(trace, call, atNs).map(({ wait }) => trace.waits.source[wait] ?? 0);
@@ -34,9 +37,26 @@ export function linesOfFact(trace: Trace, fact: Pick<Observation, 'source' | 'ta
   return distinct(trace, [fact.source, ...linesAbove(trace, fact.task, fact.timeNs)]);
 }
 
+/** A handler that takes a callback awaits nothing, so only the stack of its call has a line. */
+function linesOfCall(trace: Trace, span: SpanIndex, atNs: number): Lines {
+  const awaiting = distinct(trace, linesAbove(trace, trace.spans.task[span], atNs));
+  return awaiting.length > 0 ? awaiting : distinct(trace, [callSitesOf(trace).get(span) ?? 0]);
+}
+
+const callSitesOf = oncePerTrace(
+  (trace) =>
+    new Map(
+      observationsOf(trace, 'callSent')
+        .filter(({ source }) => source !== 0)
+        .map(({ task, callNs, source }) => [callStartedAt(trace, trace.tasks.thread[task], callNs), source]),
+    ),
+);
+
 function linesAbove(trace: Trace, running: TaskIndex, atNs: number): Lines {
   const task = findAncestor(trace, running, (each) => isUserTask(trace, each));
-  return task < 0 ? [] : callersOf(trace, { task, wait: -1 }, atNs).map(({ wait }) => trace.waits.source[wait] ?? 0);
+  // The code that has started a worker or a server is an ancestor of all its handlers, but it waits for something else.
+  if (task < 0 || ownerAt(trace, task, atNs)?.span !== ownerAt(trace, running, atNs)?.span) return [];
+  return callersOf(trace, { task, wait: -1 }, atNs).map(({ wait }) => trace.waits.source[wait] ?? 0);
 }
 
 function distinct(trace: Trace, sources: Lines): Lines {

@@ -33,7 +33,7 @@ export const uncheckedJobs: Readonly<Record<UncheckedJob, TranslatableText>> = {
   unconfirmed: translatableText('The command failed after an immediate retry, but not in the same way after the retry of the library.'),
   timeout: translatableText('A test or the command timed out after an injection, so no assertion says whether the result was wrong.'),
   noChange: translatableText(
-    'The command failed after an injection, but no recorded effect was repeated or skipped. A test may count the calls of a mock.',
+    'The command failed after an injection, but the search could not see which effect was repeated or skipped. The job may be unsafe, or a test may count the calls of a mock.',
   ),
   onlyTogether: translatableText('The command failed with all injections together, but with none of them alone.'),
   notRetried: translatableText(

@@ -13,6 +13,7 @@ import { watchWrites } from '../files/realWrites.ts';
 import type { Sites } from '../sites.ts';
 import type { WatchedThread } from '../watchProgram.ts';
 import { type NodeSocket, type UnderstoodProtocol, watchSocketWrites } from './socketWrites.ts';
+import { watchStreamWrites } from './streamWrites.ts';
 
 export interface NoticedEffect extends OutsideEffect {
   /** It is the same for all writes to one connection or file. */
@@ -85,6 +86,7 @@ function watchFiles({ internals, folder }: WatchedThread, sites: Sites, listener
     listener.onEffect({ kind: 'file', target: path, channel: path, canFailAfterward: changesContent[action] });
   };
   const lookup = watchWrites(internals, { own: [folder], scratch: [] }, () => {}, { onChange });
+  watchStreamWrites(lookup, () => listener.isFollowed(), onChange);
 }
 
 function watchChildren({ internals, contract }: WatchedThread, sites: Sites, notice: (effect: NoticedEffect) => void): void {

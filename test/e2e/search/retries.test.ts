@@ -195,6 +195,21 @@ it('lists the repeated effects that the tests accept, with all writes of one cal
   expect(linesOf(report.jobs[0].repeats)).toEqual(['5: a change of the file report']);
 });
 
+it.each([
+  ['a WriteStream', "fs.createWriteStream('ledger'); await once(out, 'ready'); out.cork()", 'out.uncork(); out.end();'],
+  ['a Utf8Stream', "new fs.Utf8Stream({ dest: 'ledger', minLength: 100 }); await once(out, 'ready')", 'out.end();'],
+])('sees the write that waits in the buffer of %s until the job has ended', async (_, opening, ending) => {
+  const { report } = await verdictsOf(`const { once } = await import('node:events'); const out = ${opening};
+await runJob('job', async () => { out.write('x'); });
+${ending} await once(out, 'close'); assert.equal(${countLines}, 1);`);
+  expect(linesOf(report.jobs[0].story)[1]).toBe('4: Its retry repeated a change of the file ledger.');
+});
+
+it('does not deny a repetition that it could not see', async () => {
+  const { stdout } = await search("let calls = 0; await runJob('job', async () => { calls++; }); assert.equal(calls, 1);");
+  expect(stdout).toContain('could not see which effect was repeated');
+});
+
 it('names the effect that it could not disturb', async () => {
   const { report } = await verdictsOf("await runJob('job', () => fetch(api + '/mail', { method: 'POST' }));");
   expect(report.jobs[0].undisturbed).toMatchObject([{ message: expect.stringMatching(/POST \S+\/mail/) }]);

@@ -97,6 +97,10 @@ describe.skipIf(!hasBrokers())('with real brokers', { timeout: 240_000 }, () => 
     expect(undisturbed).toEqual([]);
   });
 
+  it('gives a call of a handler with a callback its own line, and not that of the code that waits for the job', async () => {
+    expect(linesOf((await searchCommand('callback.mjs')).repeats)).toEqual([expect.stringMatching(/^14: PUT/)]);
+  });
+
   it('accuses no job whose retry has outrun its lock', async () => {
     expect(await search('bullmq', 'locked')).toMatchObject({ verdict: 'not checked', reasonCode: 'lock' });
   });

@@ -7,6 +7,7 @@ import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
 import type { HttpCall } from '../../resources/httpMessages.ts';
+import { Shares } from '../../resources/stackBudget.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { findInjector } from '../../sources/injector.ts';
 import { connectTimeOf } from '../../sources/sockets.ts';
@@ -27,6 +28,8 @@ interface Call {
   readonly body: CallBody | undefined;
   /** Set if it belongs to a job that `explore --retry` disturbs. */
   readonly onResponse: ResponseListener | undefined;
+  /** The line of the user that has created it. Only `explore --retry` pays for that stack, so it is otherwise 0. */
+  readonly site: number;
   status: number;
   chunks?: ChunkTimes;
 }
@@ -39,7 +42,8 @@ const rateLimitStatus = 429;
 export const outgoingCalls: Feature = { name: 'outgoing calls', level: 'watch', start: recordCalls };
 
 function recordCalls(tracer: Tracer): Listening {
-  const { recorder, contract } = tracer;
+  const { recorder, contract, stacks } = tracer;
+  const shares = new Shares('large');
   const calls = new SafeWeakMap<HttpCall, Call>();
   /** By socket: the start of the call that waits for it to connect. */
   const connecting = new SafeWeakMap<object, number>();
@@ -60,16 +64,19 @@ function recordCalls(tracer: Tracer): Listening {
       // Only level `full` has the causes that show whether a call is a retry.
       const hasCause = activity !== undefined && recorder.hasFullDetail;
       if (hasCause) topicOf('callStarted').publish();
-      const onResponse = findInjector(contract)?.expectResponse();
+      const injector = findInjector(contract);
+      const onResponse = injector?.expectResponse();
       const body = hasCause ? followCallBody(tracer, http, startNs) : undefined;
-      calls.set(http, { startNs, activity, target: hasCause ? targets.open(http, startNs, body) : undefined, body, onResponse, status: 0 });
+      const target = hasCause ? targets.open(http, startNs, body) : undefined;
+      const site = hasCause && injector !== undefined ? stacks.currentSite(shares.of('call')) : 0;
+      calls.set(http, { startNs, activity, target, body, onResponse, site, status: 0 });
       if (http.limitedAgent) queues.add(http.limitedAgent, http.host, queuedInAgent);
       queues.onCall(http.host, activity === undefined ? 0 : startNs);
     },
     callSent(http) {
       const call = recorder.hasFullDetail ? calls.get(http) : undefined;
       if (call?.activity === undefined) return;
-      recorder.observe('callSent', 0, { callNs: call.startNs, connectNs: connectTimeOf(http.socket) });
+      recorder.observe('callSent', call.site, { callNs: call.startNs, connectNs: connectTimeOf(http.socket) });
       if (dataProperty(http.socket, 'connecting') === true) connecting.set(http.socket!, call.startNs);
     },
     callOnStream(http) {
