@@ -71,9 +71,14 @@ function watchFurtherFiles(prototype: object, listener: FileListener): void {
     if (expressions.length > 0) watchParameters(statement, (parameters) => report(expressions, parameters));
     return statement;
   });
+  const watchedStores = new WeakSet<object>();
   intercept(prototype, 'createTagStore', (create, database, args) => {
     const store = Reflect.apply(create, database, args) as object;
-    watchParameters(store, ([texts, ...values]) => Array.isArray(texts) && report(findFileExpressions(texts.join('?')), values));
+    // The tracer wraps the same prototype at the first store, and a method of the store itself would bypass that.
+    const methods: object = Object.getPrototypeOf(store);
+    if (watchedStores.has(methods)) return store;
+    watchedStores.add(methods);
+    watchParameters(methods, ([texts, ...values]) => Array.isArray(texts) && report(findFileExpressions(texts.join('?')), values));
     return store;
   });
 }

@@ -179,6 +179,14 @@ assert.equal(count('orders'), 1);`);
   expect(report.jobs[0].story[0].message).toMatch(/got an error after INSERT orders/);
 });
 
+it('sees the statements of a tag store of SQLite', async () => {
+  const { report } = await verdictsOf(`const db = new (await import('node:sqlite')).DatabaseSync('shop.db');
+db.exec('CREATE TABLE orders (id)'); const sql = db.createTagStore();
+await runJob('job', async () => { sql.run\`INSERT INTO orders VALUES (1)\`; });
+assert.equal(db.prepare('SELECT id FROM orders').all().length, 1);`);
+  expect(report.jobs[0].verdict).toBe('unsafe');
+});
+
 it('stalls after an effect that no error can follow, and then runs no catch block', async () => {
   const { report } = await verdictsOf(`fs.mkdirSync('out'); let isDone = false;
 await runJob('job', async () => { if (isDone) return; try { await fs.promises.mkdtemp('out/order'); } catch {} isDone = true; });
