@@ -1,6 +1,8 @@
-// Counts how the outgoing calls and the commands of an operation have ended. A program that catches their errors still succeeds.
+// Counts how the outgoing calls, commands and child processes of an operation have ended. A program that catches their errors succeeds.
 
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { eventCode } from '../../model/codes.ts';
+import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { outgoingCallsOf } from '../activities/callStarts.ts';
@@ -42,13 +44,30 @@ export function countCallsOf(trace: Trace, activities: readonly SpanIndex[]): Ou
 }
 
 export function countCallsWithoutOwner(trace: Trace): OutcomeCounts {
-  return countOutcomes(trace, callsByOwner(trace).get(-1) ?? []);
+  return withChildren(countOutcomes(trace, callsByOwner(trace).get(-1) ?? []), trace, Number.POSITIVE_INFINITY);
 }
 
 export function countCallsUntil(trace: Trace, untilNs: Nanoseconds): OutcomeCounts {
   const started = [...callsOf(trace)].filter((span) => trace.spans.startNs.at(span) <= untilNs);
-  return countOutcomes(trace, started);
+  return withChildren(countOutcomes(trace, started), trace, untilNs);
 }
+
+/** An exit code other than 0 can be an answer, as with `grep`. So it counts like a status 4xx. */
+function withChildren(calls: OutcomeCounts, trace: Trace, untilNs: Nanoseconds): OutcomeCounts {
+  const { events, strings } = trace;
+  const exits = childExitsOf(trace).filter((event) => events.timeNs.at(event) <= untilNs);
+  const refused = exits.filter((event) => strings[events.name[event]] !== 'exit code 0');
+  return { ...calls, count: calls.count + exits.length, refused: calls.refused + refused.length };
+}
+
+/** It leaves out workers, because a pool terminates its own. */
+const childExitsOf = oncePerTrace((trace): readonly EventIndex[] => {
+  const { count, kind, cause } = trace.events;
+  const isOfWorker = (event: EventIndex): boolean => cause[event] >= 0 && trace.threads[threadOfEvent(trace, cause[event])].threadId !== 0;
+  const exits: EventIndex[] = [];
+  for (let event = 0; event < count; event++) if (kind[event] === eventCode.join && !isOfWorker(event)) exits.push(event);
+  return exits;
+});
 
 function countOutcomes(trace: Trace, calls: readonly SpanIndex[]): OutcomeCounts {
   const { failed = [], others = [] } = Object.groupBy(calls, (span) => (hasFailed(trace, span) ? 'failed' : 'others'));

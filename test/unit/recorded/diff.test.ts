@@ -126,3 +126,10 @@ for (const stage of stages) await stage();`;
   expect(messages).toContain('The runs differ in how often stages.push(async …) at some line of app.mjs was called: 2 in A, 3 in B.');
   expect(messages.filter((message) => /^Only in .*stages\.push/.test(message))).toEqual([]);
 });
+
+it('diff claims no gain for a script whose child process has failed', async () => {
+  const script = (code: string): string => `import { execFile } from 'node:child_process';
+await new Promise((done) => execFile('sh', ['-c', '${code}'], done));`;
+  const [good, bad] = await recordAll(script('sleep 1'), script('exit 3'));
+  expect(createDiff(good, bad).comparison.operations.find(({ kind }) => kind === 'run')?.verdict).toBe('unlike');
+});
