@@ -52,12 +52,18 @@ export function countCallsUntil(trace: Trace, untilNs: Nanoseconds): OutcomeCoun
   return withChildren(countOutcomes(trace, started), trace, untilNs);
 }
 
-/** An exit code other than 0 can be an answer, as with `grep`. So it counts like a status 4xx. */
+/** A signal may be meant, and a traced child has an outcome of its own. Both only rule out a gain, as a status 4xx does. */
 function withChildren(calls: OutcomeCounts, trace: Trace, untilNs: Nanoseconds): OutcomeCounts {
   const { events, strings } = trace;
   const exits = childExitsOf(trace).filter((event) => events.timeNs.at(event) <= untilNs);
-  const refused = exits.filter((event) => strings[events.name[event]] !== 'exit code 0');
-  return { ...calls, count: calls.count + exits.length, refused: calls.refused + refused.length };
+  const endingOf = (event: EventIndex): string => strings[events.name[event]];
+  const unsuccessful = exits.filter((event) => endingOf(event) !== 'exit code 0');
+  const failed = unsuccessful.filter((event) => events.cause[event] < 0 && endingOf(event).startsWith('exit code'));
+  return {
+    count: calls.count + exits.length,
+    failed: calls.failed + failed.length,
+    refused: calls.refused + unsuccessful.length - failed.length,
+  };
 }
 
 /** It leaves out workers, because a pool terminates its own. */

@@ -131,5 +131,7 @@ it('diff claims no gain for a script whose child process has failed', async () =
   const script = (code: string): string => `import { execFile } from 'node:child_process';
 await new Promise((done) => execFile('sh', ['-c', '${code}'], done));`;
   const [good, bad] = await recordAll(script('sleep 1'), script('exit 3'));
-  expect(createDiff(good, bad).comparison.operations.find(({ kind }) => kind === 'run')?.verdict).toBe('unlike');
+  const { report, comparison } = createDiff(good, bad);
+  expect(report.headline).toBe('An outgoing call or command failed in B (1 of 1), but not in A.');
+  expect(comparison.operations.find(({ kind }) => kind === 'run')?.verdict).toBe('unlike');
 });
