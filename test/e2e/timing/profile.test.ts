@@ -97,5 +97,7 @@ it('the work of the tracer, the loading of a package and the memory of buffers h
   expect(Array.from(criticalPath(trace), ({ what, name }) => `${what} ${name}`)).toEqual(
     expect.arrayContaining(['tracer instrumenting', 'loaded slow']),
   );
-  expect(observationsOf(trace, 'externalMemory').at(-1)?.bytes).toBeGreaterThanOrEqual(20e6);
+  // The worker can have such a record too, and those of different threads have no order.
+  const ofMainThread = observationsOf(trace, 'externalMemory').filter(({ task }) => trace.tasks.thread[task] === 0);
+  expect(ofMainThread.at(-1)?.bytes).toBeGreaterThanOrEqual(20e6);
 });
